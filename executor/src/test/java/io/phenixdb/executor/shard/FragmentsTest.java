@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Which operators run in the shards, and that the answers are those of a database without shards.
@@ -156,6 +158,19 @@ class FragmentsTest {
         "Window", "SELECT id, RANK() OVER (PARTITION BY k ORDER BY g) FROM a ORDER BY id");
     db.assertKept(
         "Window", "SELECT id, RANK() OVER (PARTITION BY g ORDER BY k) FROM a ORDER BY id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "COUNT(DISTINCT k), COUNT(DISTINCT g) FROM a",
+        "g, SUM(DISTINCT d), AVG(DISTINCT k) FILTER (WHERE id > 9) FROM a GROUP BY g",
+        "BIT_XOR(DISTINCT k), ARRAY_AGG(DISTINCT s ORDER BY s), MAX(DISTINCT g) FROM a",
+        "COUNT(DISTINCT g), ARRAY_AGG(DISTINCT s ORDER BY s) FROM a WHERE k = 5",
+        "SUM(DISTINCT b.k), COUNT(DISTINCT a.s), COUNT(*) FROM a JOIN b ON a.k = b.k"
+      })
+  void aDistinctKeyCountsOnceBesideOtherDistinctValues(String query) {
+    db.assertSplit("Aggregate", "SELECT " + query);
   }
 
   @Test

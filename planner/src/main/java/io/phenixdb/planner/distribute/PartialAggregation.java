@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *                                                    input
  * </pre>
  *
- * <p>The shards also group by what DISTINCT calls read, unless a value can occur on one shard only.
+ * <p>The shards also group by what DISTINCT calls read, unless each value is on one shard only.
  * Grouping sets are computed at the coordinator, from the finest groups.
  */
 final class PartialAggregation {
@@ -110,17 +110,28 @@ final class PartialAggregation {
     return IntStream.range(0, count).boxed().toList();
   }
 
-  /** Whether the coordinator has to see the distinct values of a call's arguments. */
+  /**
+   * Whether the coordinator has to see the distinct values of a call's arguments. If one call needs
+   * that, all do: its columns divide the shards' groups, and so repeat the values of the others.
+   */
   private boolean needsValues(AggregateCall call) {
-    if (!call.distinct() || call.arguments().isEmpty()) {
-      return false;
-    }
-    boolean disjoint =
-        whole.groupingSets().size() == 1
-            && whole.groupingSets().getFirst().size() == whole.groupBy().size()
-            && partitioning.isDeterminedBy(
-                Stream.concat(whole.groupBy().stream(), call.arguments().stream()).toList());
-    return !merges(call) || !(disjoint || IGNORE_DUPLICATES.contains(call.function()));
+    return removesDuplicates(call)
+        && !whole.calls().stream().filter(this::removesDuplicates).allMatch(this::mergesDistinct);
+  }
+
+  private boolean removesDuplicates(AggregateCall call) {
+    return call.distinct()
+        && !call.arguments().isEmpty()
+        && !(merges(call) && IGNORE_DUPLICATES.contains(call.function()));
+  }
+
+  /** Whether the shards' results can be merged, because each value of a group is on one shard. */
+  private boolean mergesDistinct(AggregateCall call) {
+    return merges(call)
+        && whole.groupingSets().size() == 1
+        && whole.groupingSets().getFirst().size() == whole.groupBy().size()
+        && partitioning.isDeterminedBy(
+            Stream.concat(whole.groupBy().stream(), call.arguments().stream()).toList());
   }
 
   private static Stream<Integer> readColumns(AggregateCall call) {
