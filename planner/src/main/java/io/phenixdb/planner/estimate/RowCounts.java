@@ -13,6 +13,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
@@ -64,6 +65,10 @@ public final class RowCounts extends RelMetadataQuery {
   /** What is known of all rows; nothing where Calcite infers a comparison with NULL and fails. */
   @Override
   public RelOptPredicateList getPulledUpPredicates(RelNode rel) {
+    if (ColumnOrigins.current(rel) instanceof Intersect intersect) {
+      // Calcite compares the inputs' predicates by compiling them, which fails for subqueries.
+      return getPulledUpPredicates(intersect.getInput(0));
+    }
     try {
       return super.getPulledUpPredicates(rel);
     } catch (AssertionError e) {
