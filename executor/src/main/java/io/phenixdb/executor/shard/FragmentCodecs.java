@@ -10,6 +10,8 @@ import io.phenixdb.planner.distribute.ShardSafety;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.WireName;
+import io.phenixdb.storage.protocol.WireNames;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.wire.Codecs;
 import io.phenixdb.storage.wire.Surrogate;
@@ -62,18 +64,25 @@ final class FragmentCodecs {
 
   /** A constant or parameter in the layout of its type, or the failure to compute one. */
   sealed interface Value {
+    @WireName("Null")
     record Null() implements Value {}
 
+    @WireName("Whole")
     record Whole(long value) implements Value {}
 
+    @WireName("Real")
     record Real(double value) implements Value {}
 
+    @WireName("Bytes")
     record Bytes(byte[] value) implements Value {}
 
+    @WireName("Vector")
     record Vector(float[] value) implements Value {}
 
+    @WireName("Elements")
     record Elements(List<Value> values) implements Value {}
 
+    @WireName("Failure")
     record Failure(SqlState state, String message) implements Value {}
 
     static Value of(@Nullable Object boxed) {
@@ -113,7 +122,7 @@ final class FragmentCodecs {
 
   private static String nameOf(ScalarFunction function) {
     Enum<?> constant = (Enum<?>) function;
-    return constant.getDeclaringClass().getSimpleName() + "." + constant.name();
+    return WireNames.of(constant.getDeclaringClass()) + "." + WireNames.of(constant);
   }
 
   private static ScalarFunction named(String name) {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.expression;
 
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.List;
@@ -21,9 +22,11 @@ public sealed interface Expression {
   DataType type();
 
   /** The value of an input column. */
+  @WireName("Column")
   record Column(int index, DataType type) implements Expression {}
 
   /** A constant in the layout of its type. */
+  @WireName("Constant")
   record Constant(@Nullable Object value, DataType type) implements Expression {
     @Override
     public boolean equals(@Nullable Object other) {
@@ -39,12 +42,14 @@ public sealed interface Expression {
   }
 
   /** A statement parameter, counted from 0; a negative index counts from behind the last one. */
+  @WireName("Parameter")
   record Parameter(int index, DataType type) implements Expression {}
 
   /**
    * A call of a built-in function. Arguments have the types that the function's documentation asks
    * for; casts are explicit.
    */
+  @WireName("Call")
   record Call(ScalarFunction function, List<Expression> arguments, DataType type)
       implements Expression {
     public Call {
@@ -57,12 +62,14 @@ public sealed interface Expression {
    *
    * @param safe NULL instead of an error
    */
+  @WireName("Cast")
   record Cast(Expression operand, DataType type, boolean safe) implements Expression {}
 
   /**
    * A searched CASE: the result of the first condition that is true; only what is needed is
    * evaluated.
    */
+  @WireName("Case")
   record Case(
       List<Expression> conditions, List<Expression> results, Expression otherwise, DataType type)
       implements Expression {
@@ -77,6 +84,7 @@ public sealed interface Expression {
    *
    * @param values constants or parameters of the operand's type
    */
+  @WireName("InList")
   record InList(Expression operand, List<Expression> values, boolean negated)
       implements Expression {
     public InList {
@@ -93,9 +101,11 @@ public sealed interface Expression {
    * The one value of an uncorrelated subquery, evaluated once a statement; NULL when it has no row,
    * 21000 when it has several.
    */
+  @WireName("ScalarSubquery")
   record ScalarSubquery(PhysicalPlan plan, DataType type) implements Expression {}
 
   /** Whether an uncorrelated subquery has a row, evaluated once a statement. */
+  @WireName("ExistsSubquery")
   record ExistsSubquery(PhysicalPlan plan) implements Expression {
     @Override
     public DataType type() {
@@ -104,5 +114,6 @@ public sealed interface Expression {
   }
 
   /** The next value of a sequence; each row gets its own. */
+  @WireName("NextValue")
   record NextValue(long sequenceId, DataType type) implements Expression {}
 }

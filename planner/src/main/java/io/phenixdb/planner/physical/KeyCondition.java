@@ -1,6 +1,7 @@
 package io.phenixdb.planner.physical;
 
 import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public sealed interface KeyCondition {
   }
 
   /** All parts hold. */
+  @WireName("And")
   record And(List<KeyCondition> parts) implements KeyCondition {
     public And {
       parts = List.copyOf(parts);
@@ -27,6 +29,7 @@ public sealed interface KeyCondition {
   }
 
   /** Some part holds. */
+  @WireName("Or")
   record Or(List<KeyCondition> parts) implements KeyCondition {
     public Or {
       parts = List.copyOf(parts);
@@ -63,12 +66,15 @@ public sealed interface KeyCondition {
   }
 
   /** The column compares so with a value, which is represented as the column's values are. */
+  @WireName("Compare")
   record Compare(int position, Comparison comparison, Expression value) implements OfColumn {}
 
   /** The column equals an element of an array. */
+  @WireName("AnyOf")
   record AnyOf(int position, Expression array) implements OfColumn {}
 
   /** The column is NULL, or with {@code negated} it is not. */
+  @WireName("IsNull")
   record IsNull(int position, boolean negated) implements OfColumn {}
 
   /**
@@ -77,6 +83,7 @@ public sealed interface KeyCondition {
    * @param escape if not null, {@code text} is a pattern of LIKE with this escape character, and
    *     its characters before the first wildcard count
    */
+  @WireName("StartsWith")
   record StartsWith(int position, Expression text, @Nullable Expression escape)
       implements OfColumn {}
 
@@ -84,5 +91,6 @@ public sealed interface KeyCondition {
    * The row has all terms of an array, or some of them. The conditions of an inverted index are
    * made of these.
    */
+  @WireName("HasTerms")
   record HasTerms(Expression terms, boolean all) implements KeyCondition {}
 }

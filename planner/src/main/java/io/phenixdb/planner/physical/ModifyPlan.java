@@ -5,6 +5,7 @@ import io.phenixdb.planner.foreign.ForeignLogin;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -63,6 +64,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param last a query, or a modification that changes its table after the parts
    * @param counted names of the parts whose changed rows count as those of the statement
    */
+  @WireName("WithModifications")
   record WithModifications(
       List<NamedQuery> parts,
       PhysicalPlan last,
@@ -122,6 +124,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    *     sequence
    * @param foreign null for a local table
    */
+  @WireName("Insert")
   record Insert(
       TableDefinition table,
       long partitionId,
@@ -189,6 +192,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    *
    * @param assigned ordinals of the columns that are set; the others keep their values
    */
+  @WireName("Update")
   record Update(
       TableDefinition table,
       long partitionId,
@@ -213,6 +217,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param joined empty for one table; for a join the tables that are locked, and the input has the
    *     values that {@code returning} reads, and then a row id or NULL for each of them
    */
+  @WireName("Lock")
   record Lock(
       TableDefinition table,
       PhysicalPlan input,
@@ -245,6 +250,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
   /**
    * DELETE. Input: the row id, then one column a table column (old values) when there is RETURNING.
    */
+  @WireName("Delete")
   record Delete(
       TableDefinition table,
       long partitionId,
@@ -264,6 +270,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param events the kinds of its actions
    * @param assigned ordinals of the columns that its UPDATE actions set
    */
+  @WireName("Merge")
   record Merge(
       TableDefinition table,
       PhysicalPlan input,

@@ -2,6 +2,7 @@ package io.phenixdb.planner.physical;
 
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.pgm.EdgeFilter;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.Objects;
@@ -108,6 +109,7 @@ public record PathAutomaton(
   public sealed interface Comparison {}
 
   /** Two elements are one and the same, or are not. */
+  @WireName("Identity")
   public record Identity(boolean same) implements Comparison {}
 
   /**
@@ -116,6 +118,7 @@ public record PathAutomaton(
    * @param values what it reads of the elements, as its first columns
    * @param given positions among the given values of the expansion, as its other columns
    */
+  @WireName("Condition")
   public record Condition(List<ElementValue> values, List<Integer> given, Expression condition)
       implements Comparison {
     public Condition {

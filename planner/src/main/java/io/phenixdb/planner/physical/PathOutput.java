@@ -1,6 +1,7 @@
 package io.phenixdb.planner.physical;
 
 import io.phenixdb.planner.expression.AggregateFunction;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,7 @@ public sealed interface PathOutput {
   }
 
   /** The keys of the vertices as an ARRAY. */
+  @WireName("Vertices")
   record Vertices(DataType type) implements PathOutput {
     @Override
     public boolean nullable() {
@@ -30,6 +32,7 @@ public sealed interface PathOutput {
   }
 
   /** The keys of the edges as an ARRAY. */
+  @WireName("Edges")
   record Edges(DataType type) implements PathOutput {
     @Override
     public boolean nullable() {
@@ -38,6 +41,7 @@ public sealed interface PathOutput {
   }
 
   /** The sum of the costs of the edges, DOUBLE. */
+  @WireName("TotalCost")
   record TotalCost() implements PathOutput {
     @Override
     public DataType type() {
@@ -55,6 +59,7 @@ public sealed interface PathOutput {
    *
    * @param column position within the key of the vertex table
    */
+  @WireName("VertexKey")
   record VertexKey(Place place, int hop, int vertexTable, int column, DataType type)
       implements PathOutput {
     @Override
@@ -64,6 +69,7 @@ public sealed interface PathOutput {
   }
 
   /** The row id of the edge that a hop follows, BIGINT. */
+  @WireName("EdgeRow")
   record EdgeRow(int hop) implements PathOutput {
     @Override
     public DataType type() {
@@ -83,6 +89,7 @@ public sealed interface PathOutput {
    *     empty for COUNT of the elements
    * @param separator of LISTAGG, else null
    */
+  @WireName("Aggregate")
   record Aggregate(
       AggregateFunction function,
       boolean distinct,

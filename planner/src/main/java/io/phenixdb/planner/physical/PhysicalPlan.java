@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.vector.Distance;
@@ -108,6 +109,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param tableColumns ordinals to read, or pseudo-columns of {@code ScanRequest}
    * @param filter condition over the output columns, or null
    */
+  @WireName("SegmentScan")
   record SegmentScan(
       TableDefinition table,
       List<Integer> tableColumns,
@@ -134,6 +136,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param alternatives each finds all rows that pass the filter, as a union of its accesses
    * @param order of the result, or null for any
    */
+  @WireName("IndexScan")
   record IndexScan(
       SegmentScan scan,
       List<List<IndexAccess>> alternatives,
@@ -154,6 +157,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param keyValues constants, parameters or subqueries of the key columns' types
    * @param filter condition over the output columns, or null
    */
+  @WireName("KeyLookup")
   record KeyLookup(
       TableDefinition table,
       int key,
@@ -172,6 +176,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param keyValues expressions over the input
    * @param condition over input columns then table columns, or null
    */
+  @WireName("KeyLookupJoin")
   record KeyLookupJoin(
       PhysicalPlan input,
       TableDefinition table,
@@ -207,6 +212,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    *     search, or null
    * @param filterAccess how the rows that pass the filter are found where they are few
    */
+  @WireName("VectorSearch")
   record VectorSearch(
       PhysicalPlan input,
       TableDefinition table,
@@ -243,6 +249,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param matchesOnly whether rows that do not match are left out where the limit is not met
    * @param filter condition over {@code filterColumns}, evaluated inside the search, or null
    */
+  @WireName("TextSearch")
   record TextSearch(
       TableDefinition table,
       TextIndexDefinition index,
@@ -293,6 +300,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param vertexKey expressions over the input: the key of the vertex
    * @param condition over input columns then edge columns, or null
    */
+  @WireName("Expand")
   record Expand(
       PhysicalPlan input,
       PropertyGraphDefinition graph,
@@ -321,6 +329,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    *     any
    * @param given expressions over the input: what conditions inside the paths read from outside
    */
+  @WireName("PathExpand")
   record PathExpand(
       PhysicalPlan input,
       PropertyGraphDefinition graph,
@@ -339,6 +348,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param inputs keys of vertices that meet a condition, one column each
    * @param patterns at least one
    */
+  @WireName("PatternCount")
   record PatternCount(
       List<PhysicalPlan> inputs,
       PropertyGraphDefinition graph,
@@ -353,6 +363,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param inputs keys of vertices that meet a condition, one column each
    * @param outputs vertices of the pattern whose keys are the columns
    */
+  @WireName("PatternMatch")
   record PatternMatch(
       List<PhysicalPlan> inputs,
       PropertyGraphDefinition graph,
@@ -396,6 +407,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param function PAGERANK or SPREAD_ACTIVATION and their kin
    * @param arguments by upper-case name: constants or parameters
    */
+  @WireName("GraphAlgorithm")
   record GraphAlgorithm(
       PropertyGraphDefinition graph,
       String function,
@@ -412,6 +424,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    *     commit behind which; the interval to wait for the first change; how many rows are enough
    * @param ofConsumer whether that commit is the position of a consumer
    */
+  @WireName("Changes")
   record Changes(
       TableDefinition table,
       List<Expression> arguments,
@@ -421,6 +434,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       implements Leaf {}
 
   /** A table of information_schema or sys, computed when it is read. */
+  @WireName("SystemScan")
   record SystemScan(
       String schema,
       String table,
@@ -434,6 +448,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    *
    * @param fields positions of the file's columns that are read
    */
+  @WireName("FileScan")
   record FileScan(FileTable file, List<Integer> fields, List<PlanColumn> columns, PlanNotes notes)
       implements Leaf {}
 
@@ -444,6 +459,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param limits if not empty, the query has one more parameter, its limit: the sum of these
    *     values
    */
+  @WireName("ForeignScan")
   record ForeignScan(
       ForeignQuery query,
       List<Expression> parameters,
@@ -458,6 +474,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param names of the input's columns
    * @param format csv, text or json; or {@link #BINARY} for the input's own columns
    */
+  @WireName("Records")
   record Records(
       PhysicalPlan input,
       List<String> names,
@@ -471,6 +488,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
   }
 
   /** Rows of expressions without inputs; one row of no columns stands for no FROM. */
+  @WireName("Values")
   record Values(List<List<Expression>> rows, List<PlanColumn> columns, PlanNotes notes)
       implements Leaf {}
 
@@ -478,6 +496,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * Numbers or elements as rows: GENERATE_SERIES(first, last, step) or UNNEST(array) as the
    * function says.
    */
+  @WireName("TableFunction")
   record TableFunction(
       PhysicalPlan input,
       String function,
@@ -489,10 +508,12 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       implements Unary {}
 
   /** Rows for which the condition is true. */
+  @WireName("Filter")
   record Filter(PhysicalPlan input, Expression condition, List<PlanColumn> columns, PlanNotes notes)
       implements Unary {}
 
   /** Expressions over the input. */
+  @WireName("Project")
   record Project(
       PhysicalPlan input, List<Expression> expressions, List<PlanColumn> columns, PlanNotes notes)
       implements Unary {}
@@ -503,6 +524,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param nullSafe for each key, whether NULL equals NULL
    * @param condition rest of the join condition over left then right columns, or null
    */
+  @WireName("HashJoin")
   record HashJoin(
       PhysicalPlan left,
       PhysicalPlan right,
@@ -522,6 +544,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param before whether the right row lies before the left one, or else behind it
    * @param orEqual whether a right row of the same moment counts
    */
+  @WireName("AsofJoin")
   record AsofJoin(
       PhysicalPlan left,
       PhysicalPlan right,
@@ -539,6 +562,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       implements Binary {}
 
   /** A join without common equality keys; the right side is kept in memory. */
+  @WireName("NestedLoopJoin")
   record NestedLoopJoin(
       PhysicalPlan left,
       PhysicalPlan right,
@@ -560,6 +584,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param groupingSets positions within {@code groupBy} that each set keeps (the others are NULL);
    *     one set with all for a plain GROUP BY
    */
+  @WireName("Aggregate")
   record Aggregate(
       PhysicalPlan input,
       List<Integer> groupBy,
@@ -576,6 +601,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param partitionBy input columns
    * @param orderBy order within a partition; rows that it does not tell apart are peers
    */
+  @WireName("Window")
   record Window(
       PhysicalPlan input,
       List<Integer> partitionBy,
@@ -589,6 +615,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * Sorts; with a limit keeps the first rows only (top-k). The sort is stable. Limit and offset:
    * constants or parameters.
    */
+  @WireName("Sort")
   record Sort(
       PhysicalPlan input,
       List<SortKey> keys,
@@ -599,6 +626,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       implements Unary {}
 
   /** The first rows. */
+  @WireName("Limit")
   record Limit(
       PhysicalPlan input,
       @Nullable Expression limit,
@@ -608,6 +636,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       implements Unary {}
 
   /** All rows of all inputs. */
+  @WireName("UnionAll")
   record UnionAll(List<PhysicalPlan> inputs, List<PlanColumn> columns, PlanNotes notes)
       implements Relational {}
 
@@ -618,6 +647,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param name of the working table that the step reads, unique within the plan
    * @param distinct whether a row that was there before is dropped (UNION instead of UNION ALL)
    */
+  @WireName("RecursiveUnion")
   record RecursiveUnion(
       String name,
       PhysicalPlan left,
@@ -631,6 +661,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * Queries that are computed once, in their order, and kept for those after them, then the one
    * whose rows are the result.
    */
+  @WireName("WithQueries")
   record WithQueries(List<NamedQuery> queries, PhysicalPlan last) implements Relational {
     public WithQueries {
       queries = List.copyOf(queries);
@@ -660,12 +691,14 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
   record NamedQuery(String name, PhysicalPlan plan) {}
 
   /** The kept rows of a named query, or those that the last turn of a recursive one has added. */
+  @WireName("WorkingTable")
   record WorkingTable(String name, List<PlanColumn> columns, PlanNotes notes) implements Leaf {}
 
   /**
    * INTERSECT or EXCEPT; with {@code all} by multiplicity. NULLs are equal. UNION is an Aggregate
    * over UnionAll.
    */
+  @WireName("SetOperation")
   record SetOperation(
       PhysicalPlan left,
       PhysicalPlan right,
@@ -681,6 +714,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    *
    * @param enclosingValues how many parameters enclosing joins of this kind have added
    */
+  @WireName("Apply")
   record Apply(
       PhysicalPlan left,
       PhysicalPlan right,

@@ -3,6 +3,7 @@ package io.phenixdb.planner.physical;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 
 /**
@@ -20,6 +21,7 @@ import java.util.List;
  * @param rowsRead an estimate for all shards together
  * @param readsRowIds whether the fragment reads row ids, as the input of a modification does
  */
+@WireName("ShardGather")
 public record ShardGather(
     PhysicalPlan input,
     List<Source> sources,
@@ -43,10 +45,12 @@ public record ShardGather(
    * @param ordinals of the key's columns
    * @param keys each has one value for each column
    */
+  @WireName("ByKey")
   public record ByKey(TableDefinition table, List<Integer> ordinals, List<List<Expression>> keys)
       implements Route {}
 
   /** The shards for which a condition is true. Its only column is the number of the shard. */
+  @WireName("ByNumber")
   public record ByNumber(Expression condition) implements Route {}
 
   @Override

@@ -6,6 +6,7 @@ import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.TokenDefinition;
+import io.phenixdb.storage.protocol.WireName;
 
 /**
  * One change of the catalog, with every id and name resolved: what DDL commits through the log.
@@ -13,115 +14,157 @@ import io.phenixdb.storage.access.TokenDefinition;
  * 42704.
  */
 public sealed interface CatalogChange {
+  @WireName("CreateSchema")
   record CreateSchema(String name) implements CatalogChange {}
 
   /** Refused with 2BP01 while the schema holds objects. */
+  @WireName("DropSchema")
   record DropSchema(String name) implements CatalogChange {}
 
+  @WireName("CreateTable")
   record CreateTable(TableDefinition table) implements CatalogChange {}
 
   /** Replaces the definition of the table with the same id: ALTER TABLE, COMMENT ON. */
+  @WireName("AlterTable")
   record AlterTable(TableDefinition table) implements CatalogChange {}
 
   /**
    * Drops the table with its indexes and owned sequences; refused with 2BP01 while a foreign key of
    * another table, or a graph, needs it.
    */
+  @WireName("DropTable")
   record DropTable(long tableId) implements CatalogChange {}
 
+  @WireName("CreateView")
   record CreateView(ViewDefinition view, boolean replace) implements CatalogChange {}
 
+  @WireName("DropView")
   record DropView(long viewId) implements CatalogChange {}
 
+  @WireName("CreateIndex")
   record CreateIndex(IndexDefinition index) implements CatalogChange {}
 
+  @WireName("CreateVectorIndex")
   record CreateVectorIndex(VectorIndexDefinition index) implements CatalogChange {}
 
+  @WireName("CreateTextIndex")
   record CreateTextIndex(TextIndexDefinition index) implements CatalogChange {}
 
   /** Drops a secondary, vector or full-text index. */
+  @WireName("DropIndex")
   record DropIndex(long indexId) implements CatalogChange {}
 
+  @WireName("CreateSequence")
   record CreateSequence(SequenceDefinition sequence) implements CatalogChange {}
 
   /** Replaces the definition of the sequence with the same id, which goes on where it is. */
+  @WireName("AlterSequence")
   record AlterSequence(SequenceDefinition sequence) implements CatalogChange {}
 
+  @WireName("DropSequence")
   record DropSequence(long sequenceId) implements CatalogChange {}
 
   /** Makes a type, or replaces the one with its id; columns of an enumeration follow it. */
+  @WireName("PutType")
   record PutType(TypeDefinition type) implements CatalogChange {}
 
   /** Refused with 2BP01 while a column or a domain is of the type. */
+  @WireName("DropType")
   record DropType(long typeId) implements CatalogChange {}
 
   /** Makes a function, or replaces the one with its id. */
+  @WireName("PutFunction")
   record PutFunction(FunctionDefinition function) implements CatalogChange {}
 
   /** Refused with 2BP01 while a trigger calls the function. */
+  @WireName("DropFunction")
   record DropFunction(long functionId) implements CatalogChange {}
 
   /** Makes a trigger, or replaces the one of that table and name. */
+  @WireName("PutTrigger")
   record PutTrigger(TriggerDefinition trigger) implements CatalogChange {}
 
+  @WireName("DropTrigger")
   record DropTrigger(long triggerId) implements CatalogChange {}
 
+  @WireName("CreateGraph")
   record CreateGraph(PropertyGraphDefinition graph, boolean replace) implements CatalogChange {}
 
+  @WireName("DropGraph")
   record DropGraph(long graphId) implements CatalogChange {}
 
   /** Makes a role, or replaces the one of that name. */
+  @WireName("PutRole")
   record PutRole(RoleDefinition role) implements CatalogChange {}
 
   /** Refused with 2BP01 while the role owns something or privileges hang on it. */
+  @WireName("DropRole")
   record DropRole(String name) implements CatalogChange {}
 
   /** Adds a token. */
+  @WireName("PutToken")
   record PutToken(TokenDefinition token) implements CatalogChange {}
 
   /** Removes a token and the tokens that derive from it. */
+  @WireName("DropToken")
   record DropToken(String name) implements CatalogChange {}
 
+  @WireName("GrantPrivilege")
   record GrantPrivilege(PrivilegeGrant grant) implements CatalogChange {}
 
   /** Takes a privilege away; one that is grantable loses the right to be granted alone. */
+  @WireName("RevokePrivilege")
   record RevokePrivilege(PrivilegeGrant grant) implements CatalogChange {}
 
+  @WireName("SetOwner")
   record SetOwner(ObjectOwner owner) implements CatalogChange {}
 
   /** Puts the policies of a table in force, or out of it. */
+  @WireName("SetRowSecurity")
   record SetRowSecurity(RowSecurity security) implements CatalogChange {}
 
   /** Makes a policy, or replaces the one of that table and name. */
+  @WireName("PutPolicy")
   record PutPolicy(RowPolicy policy) implements CatalogChange {}
 
+  @WireName("DropPolicy")
   record DropPolicy(long tableId, String name) implements CatalogChange {}
 
   /** Makes a rule of moving between tiers, or replaces the one of that table and name. */
+  @WireName("PutTierPolicy")
   record PutTierPolicy(TierPolicy policy) implements CatalogChange {}
 
+  @WireName("DropTierPolicy")
   record DropTierPolicy(long tableId, String name) implements CatalogChange {}
 
   /** Sets the comment of an object; an empty text removes it. */
+  @WireName("PutComment")
   record PutComment(Comment comment) implements CatalogChange {}
 
+  @WireName("CreateCollation")
   record CreateCollation(Collation collation) implements CatalogChange {}
 
   /** Refused with 2BP01 while a column has the collation. */
+  @WireName("DropCollation")
   record DropCollation(QualifiedName name) implements CatalogChange {}
 
+  @WireName("CreateTier")
   record CreateTier(TierDefinition tier) implements CatalogChange {}
 
   /** Replaces the definition of the tier with the same id and name. */
+  @WireName("AlterTier")
   record AlterTier(TierDefinition tier) implements CatalogChange {}
 
   /** Refused with 2BP01 while a policy moves rows there. */
+  @WireName("DropTier")
   record DropTier(String name) implements CatalogChange {}
 
   /** Makes a foreign server with its user mappings, or replaces the one with its id. */
+  @WireName("PutServer")
   record PutServer(ForeignServer server) implements CatalogChange {}
 
   /** Refused with 2BP01 while the server has foreign tables. */
+  @WireName("DropServer")
   record DropServer(long serverId) implements CatalogChange {}
 
   /**
@@ -129,11 +172,14 @@ public sealed interface CatalogChange {
    *
    * @param reason for {@code sys.shard_moves}
    */
+  @WireName("SetShardMap")
   record SetShardMap(ShardMap map, String reason) implements CatalogChange {}
 
   /** Sets how a table is distributed. It moves no rows. */
+  @WireName("SetDistribution")
   record SetDistribution(Distribution distribution) implements CatalogChange {}
 
   /** Changes a setting of the balancer. */
+  @WireName("SetShardSetting")
   record SetShardSetting(ShardSetting setting, int value) implements CatalogChange {}
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 
 /**
@@ -10,6 +11,7 @@ import java.util.List;
  * @param edgeTable position among the graph's edge tables
  * @param isSource whether it is the end that edges come from, else the one that they lead to
  */
+@WireName("EdgeEnd")
 public record EdgeEnd(PropertyGraphDefinition graph, int edgeTable, boolean isSource)
     implements LookupIndex {
 

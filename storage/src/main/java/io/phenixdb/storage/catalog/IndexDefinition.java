@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param options null for {@link IndexClauses#DEFAULT}; see {@link #traits}
  * @param constraint the exclusion constraint or deferrable key that it stands for, or null
  */
+@WireName("IndexDefinition")
 public record IndexDefinition(
     long id,
     QualifiedName name,

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 
 /**
@@ -7,6 +8,7 @@ import java.util.List;
  *
  * @param description what the columns belong to, for EXPLAIN
  */
+@WireName("IndexPrefix")
 public record IndexPrefix(List<Integer> columns, String description) implements LookupIndex {
   public IndexPrefix {
     columns = List.copyOf(columns);

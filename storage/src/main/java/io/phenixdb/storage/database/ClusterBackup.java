@@ -11,6 +11,8 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.report.BackupProgress;
 import io.phenixdb.storage.report.BackupReport;
 import io.phenixdb.storage.state.HybridClock;
@@ -34,14 +36,17 @@ record ClusterBackup(ClusterShardSet shards) {
 
   /** A node that backs up a shard for another. */
   @FunctionalInterface
+  @WireName("Source")
   interface Source {
     /** Sends a backup; {@code moment} gives its end in milliseconds, once the files are copied. */
+    @MethodId(-643995396)
     BackupReport send(int shard, LongSupplier moment, Sink sink);
   }
 
   /** Takes the files of a backup, each from its start to its end. */
   @FunctionalInterface
   interface Sink {
+    @MethodId(-957827286)
     void write(String file, long offsetBytes, byte[] bytes, boolean last);
   }
 

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -15,8 +17,10 @@ import java.util.function.Function;
 record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
   /** The feeds of a node, as other nodes call them. */
   @FunctionalInterface
+  @WireName("Replicas")
   interface Replicas {
     /** The feed of the node's replica of a shard, once it is complete up to a timestamp. */
+    @MethodId(-1806449838)
     Feed of(int shard, long horizon);
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.distributed.Peers;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.report.ShardDecision;
 import io.phenixdb.storage.report.ShardMove;
 import java.util.Collection;
@@ -25,9 +27,12 @@ final class ClusterMoveHistory {
   private List<ShardDecision> kept = List.of();
 
   /** What one node knows, as the others call it. */
+  @WireName("KnownMoves")
   interface KnownMoves {
+    @MethodId(1807941961)
     List<ShardDecision> decisions();
 
+    @MethodId(-2056514124)
     List<ShardMove> moves();
   }
 

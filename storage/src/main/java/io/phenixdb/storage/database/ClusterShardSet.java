@@ -11,6 +11,8 @@ import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.replication.ReplicatedLog;
 import io.phenixdb.storage.report.BackupProgress;
 import io.phenixdb.storage.report.BackupReport;
@@ -42,8 +44,10 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
 
   /** The engines of a node, as other nodes call them. */
   @FunctionalInterface
+  @WireName("Leaders")
   interface Leaders {
     /** The engine of a shard; 40001 unless the node leads it. */
+    @MethodId(-1760031417)
     ShardEngine of(int shard);
   }
 

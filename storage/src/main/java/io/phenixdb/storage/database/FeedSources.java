@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import io.phenixdb.storage.protocol.MethodId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +36,11 @@ interface FeedSources {
   /** The change feed of one replica. */
   interface Feed {
     /** The next portion of a table's commits after a timestamp. */
+    @MethodId(-1160987473)
     List<Part> readAfter(long tableId, long timestamp);
 
     /** A timestamp after which it has every commit. */
+    @MethodId(746734644)
     long completeAfter();
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.indexing.IndexBuildWait;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.report.ColumnCompression;
 import io.phenixdb.storage.report.DerivedIndexInfo;
 import io.phenixdb.storage.report.SegmentHeat;
@@ -17,27 +18,38 @@ import org.jspecify.annotations.Nullable;
  * any node.
  */
 interface ShardEngine {
+  @MethodId(841266541)
   long move(RowMove move, LongConsumer progress);
 
+  @MethodId(1840061032)
   void requireEmptyTier(String name);
 
+  @MethodId(1656698608)
   void awaitArranged(long indexId, IndexBuildWait wait);
 
+  @MethodId(-1732578904)
   long rowCount(long tableId);
 
+  @MethodId(-595511978)
   List<TierUsage> tierUsage(long tableId);
 
+  @MethodId(1342509085)
   List<ColumnCompression> compression(long tableId);
 
+  @MethodId(-1153310712)
   DerivedIndexInfo derivedIndex(long objectId);
 
   /** The timestamp of the last published commit to a table. */
+  @MethodId(593182713)
   long lastChange(long tableId);
 
+  @MethodId(-619053137)
   List<SegmentInfo> segments();
 
+  @MethodId(-762910465)
   List<SegmentHeat> heat();
 
   /** Null if the table does not exist. */
+  @MethodId(-1689053462)
   @Nullable MovableSegments segmentsOf(long tableId);
 }

@@ -2,6 +2,8 @@ package io.phenixdb.storage.distributed;
 
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.journal.AccessRecorder;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.replication.CommitLedger;
 import io.phenixdb.storage.replication.Intent;
 import java.util.HashMap;
@@ -14,35 +16,46 @@ import org.jspecify.annotations.Nullable;
 /**
  * What nodes ask each other outside of branches. Calls about a shard fail unless the node leads it.
  */
+@WireName("PeerService")
 interface PeerService {
   /** A snapshot for the caller, and for how long its catalog stays current. */
+  @MethodId(-799648576)
   ClusterSnapshots.Lease lease();
 
   /** Waits briefly until the node's copy of the catalog has a version. */
+  @MethodId(-919569245)
   long awaitCatalog(long version);
 
   /** No transaction of the node has an older snapshot, or will take one. */
+  @MethodId(-385295649)
   long oldestSnapshot();
 
   /** For each caller that waits for a lock on the node, the callers in its way. */
+  @MethodId(1415914713)
   Map<String, Set<String>> lockWaits();
 
   /** As {@link ShardParticipant#inquire}. */
+  @MethodId(-459140960)
   CommitLedger.@Nullable Presence inquire(int shard, Intent intent);
 
   /** The timestamp up to which a follower must have applied commits to serve a snapshot. */
+  @MethodId(-20456247)
   long closeSnapshot(int shard, long snapshot);
 
   /** A timestamp above every acknowledged commit of a shard. */
+  @MethodId(-366164968)
   long confirmedClock(int shard);
 
   /** Takes a broadcast message, and returns true. */
+  @MethodId(-1770220319)
   boolean deliver(byte[] message);
 
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
+  @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
 
   /** The snapshot that the node has exported under an identifier, or null. */
+  @MethodId(221333218)
   ClusterExports.@Nullable Export exportedSnapshot(String id);
 
   /** The answers of this node. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.protocol.MethodId;
 import java.util.concurrent.CompletableFuture;
 
 /** How a writer waits for a row that another transaction has locked. */
@@ -13,5 +14,6 @@ public interface LockWait {
    *
    * @param granted completes normally, on a thread that must not be kept
    */
+  @MethodId(-1035142688)
   void await(CompletableFuture<Void> granted);
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.report.SegmentLoad;
 import java.util.List;
 import java.util.Set;
@@ -8,9 +9,11 @@ import java.util.Set;
 /** The segments that one shard has of a table, for placing them in tiers. Thread-safe. */
 public interface MovableSegments {
   /** The size of the rows in COLD divided by their size in WARM, from a sample block; else 1. */
+  @MethodId(-83863320)
   double coldRatio();
 
   /** How much each segment is read. */
+  @MethodId(799513159)
   List<SegmentLoad> load();
 
   /**
@@ -19,5 +22,6 @@ public interface MovableSegments {
    * @param segmentIds those that were replaced meanwhile are passed over
    * @return rows moved
    */
+  @MethodId(-1153308560)
   long move(Set<Long> segmentIds, TierPlace target, String reason);
 }

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
@@ -36,52 +37,66 @@ public interface Transaction extends AutoCloseable {
    */
   long PLACEMENT = (1L << ShardRowIds.SHIFT) - 1;
 
+  @MethodId(-379323252)
   long id();
 
   /**
    * The id by which {@link StorageEngine#outcome} can be asked what became of this transaction. It
    * is the same each time.
    */
+  @MethodId(685064700)
   long name();
 
+  @MethodId(1055821087)
   IsolationLevel isolation();
 
+  @MethodId(-1384429549)
   boolean readOnly();
 
   /** Says whose transaction it is, for the record of what is read. */
+  @MethodId(951073801)
   void setSession(long sessionId);
 
   /** The commit timestamp up to which this transaction sees the others' commits. */
+  @MethodId(-1307458301)
   long snapshotTimestamp();
 
   /**
    * Has foreign keys checked and their actions done, or not: for rows that were checked where they
    * come from.
    */
+  @MethodId(-208588525)
   void enforceForeignKeys(boolean enforced);
 
   /** Which of the deferrable constraints are deferred. */
+  @MethodId(-1045382044)
   ConstraintModes constraintModes();
 
   /** Changes which constraints are deferred; it checks nothing. */
+  @MethodId(1806904797)
   void setConstraintModes(ConstraintModes modes);
 
   /**
    * Checks the deferrable foreign keys that are not deferred, for all that was written so far
    * (23503).
    */
+  @MethodId(848901502)
   void checkImmediateConstraints();
 
   /** Says who applies the rules of tables to the rows that referential actions change. */
+  @MethodId(-222645997)
   void setRowRules(RowRules rules);
 
   /** Those of some visible rows that no foreign key without an ON DELETE action refers to. */
+  @MethodId(-1324455462)
   long[] unreferenced(TableDefinition table, long[] rowIds);
 
   /** When the commit will be acknowledged; at first as the engine was opened. */
+  @MethodId(1189763066)
   Durability durability();
 
   /** Chooses when the commit will be acknowledged, stronger or weaker than the engine's setting. */
+  @MethodId(2053088851)
   void setDurability(Durability durability);
 
   /**
@@ -91,12 +106,14 @@ public interface Transaction extends AutoCloseable {
    * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
    *     committed a change of a row that this one has changed too
    */
+  @MethodId(1687469598)
   void startStatement();
 
   /**
    * Begins anew with what is committed now, and keeps the locks: for a first statement that has
    * waited for a row and found it changed.
    */
+  @MethodId(-973670705)
   void startAgain();
 
   /**
@@ -106,9 +123,11 @@ public interface Transaction extends AutoCloseable {
    * @param timestamp the other transaction's {@link #snapshotTimestamp}
    * @param catalog its {@link #committedCatalog}
    */
+  @MethodId(1456998588)
   void adoptSnapshot(long timestamp, Catalog catalog);
 
   /** The catalog of the snapshot, without this transaction's own changes. */
+  @MethodId(338528238)
   Catalog committedCatalog();
 
   /**
@@ -119,12 +138,15 @@ public interface Transaction extends AutoCloseable {
    * @param wait how it waits for rows that others have locked
    * @param ofOneStatement whether the transaction ends with the statement that begins now
    */
+  @MethodId(-121344469)
   void setCaller(Object caller, LockWait wait, boolean ofOneStatement);
 
   /** The catalog of the snapshot, with this transaction's own changes. */
+  @MethodId(-646923350)
   Catalog catalog();
 
   /** The table under this transaction. */
+  @MethodId(264408778)
   TableReader read(TableDefinition table);
 
   /**
@@ -135,29 +157,34 @@ public interface Transaction extends AutoCloseable {
    *
    * @param most how many parts are useful
    */
+  @MethodId(625549485)
   @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most);
 
   /**
    * A reader for another thread, which may look rows up and fetch them while the transaction's
    * thread waits; null when the table must be read in the transaction's thread.
    */
+  @MethodId(297071272)
   @Nullable TableReader readElsewhere(TableDefinition table);
 
   /**
    * The shards that may have rows of a table within some ranges, in ascending order. While rows are
    * moving, these are all shards including shard 0, and equal keys need not be in the same one.
    */
+  @MethodId(-401603724)
   default int[] shardsOf(TableDefinition table, List<ColumnRange> ranges) {
     return new int[] {0};
   }
 
   /** Contacts shards that are about to be read, all at once instead of one after the other. */
+  @MethodId(-214327957)
   default void connectTo(int[] shards) {}
 
   /**
    * Lets an unused read-only transaction take a snapshot up to that old, so that any replica of a
    * shard can serve it.
    */
+  @MethodId(1830110748)
   default void allowStaleness(long millis) {}
 
   /**
@@ -165,17 +192,21 @@ public interface Transaction extends AutoCloseable {
    * threads at once, while the transaction's thread does nothing else. The caller closes the
    * cursor.
    */
+  @MethodId(925008240)
   default BatchCursor run(int shard, ShardTask task) {
     return task.open(this, shard);
   }
 
   /** The vector index under this transaction. */
+  @MethodId(-1245635287)
   VectorReader read(VectorIndexDefinition index);
 
   /** The full-text index under this transaction. */
+  @MethodId(-50743917)
   TextReader read(TextIndexDefinition index);
 
   /** The graph's adjacency under this transaction. */
+  @MethodId(138940223)
   GraphReader read(PropertyGraphDefinition graph);
 
   /**
@@ -188,6 +219,7 @@ public interface Transaction extends AutoCloseable {
    *     own rows at once, against concurrent commits at commit), 22000 for a wrong vector dimension
    *     or a component that is not finite, 22001 for a value too long
    */
+  @MethodId(551127257)
   long[] insert(TableDefinition table, Batch rows);
 
   /**
@@ -196,6 +228,7 @@ public interface Transaction extends AutoCloseable {
    * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
    *     changed one of them, or waiting would have no end
    */
+  @MethodId(-580393520)
   void delete(TableDefinition table, long[] rowIds, int count);
 
   /**
@@ -204,6 +237,7 @@ public interface Transaction extends AutoCloseable {
    * @param rows the whole new rows, one for each of {@code rowIds}
    * @return the new versions' ids, negative
    */
+  @MethodId(585650467)
   default long[] update(TableDefinition table, long[] rowIds, Batch rows) {
     BitSet all = new BitSet();
     all.set(0, table.columns().size());
@@ -218,6 +252,7 @@ public interface Transaction extends AutoCloseable {
    *     over others need no check. Not to be changed
    * @return the new versions' ids, negative
    */
+  @MethodId(1338589870)
   long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed);
 
   /**
@@ -228,6 +263,7 @@ public interface Transaction extends AutoCloseable {
    * @return false when another open transaction has locked the row, or one has changed it since the
    *     snapshot
    */
+  @MethodId(-920834216)
   boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait);
 
   /**
@@ -235,6 +271,7 @@ public interface Transaction extends AutoCloseable {
    * writes one of them meanwhile or has it for writing conflicts with it (40001), and the first to
    * commit wins. Others may share them.
    */
+  @MethodId(1129447559)
   void share(TableDefinition table, long[] rowIds);
 
   /**
@@ -243,18 +280,23 @@ public interface Transaction extends AutoCloseable {
    *
    * @param atOnce 55P03 when another open transaction has locked the table against this
    */
+  @MethodId(-1130122455)
   void lock(TableDefinition table, LockStrength strength, boolean atOnce);
 
   /** Removes every visible row. */
+  @MethodId(1568984314)
   void truncate(TableDefinition table);
 
   /** Whether this transaction has inserted rows into a table, or replaced any. */
+  @MethodId(-1078338529)
   boolean hasRowsOf(long tableId);
 
   /** Changes the catalog within this transaction. */
+  @MethodId(1897445768)
   void change(CatalogChange change);
 
   /** An id for a new catalog object; never handed out twice. */
+  @MethodId(318088651)
   long newObjectId();
 
   /**
@@ -263,15 +305,18 @@ public interface Transaction extends AutoCloseable {
    *
    * @return the first of them; the others follow at the sequence's increment
    */
+  @MethodId(-1287375896)
   long nextSequenceValues(long sequenceId, int count);
 
   /** Where a sequence stands now, whoever has moved it. */
+  @MethodId(1538542619)
   SequencePlace sequencePlace(long sequenceId);
 
   /**
    * Makes a sequence continue after {@code value} if it is beyond its current one; COPY and BY
    * DEFAULT identities use it.
    */
+  @MethodId(1697693458)
   void advanceSequence(long sequenceId, long value);
 
   /**
@@ -281,6 +326,7 @@ public interface Transaction extends AutoCloseable {
    * @param taken whether the value itself counts as taken, so that the next one follows it
    * @throws io.phenixdb.storage.error.DatabaseException 22003 outside of the sequence's bounds
    */
+  @MethodId(268929846)
   void setSequence(long sequenceId, long value, boolean taken);
 
   /**
@@ -288,27 +334,33 @@ public interface Transaction extends AutoCloseable {
    *
    * @param value within the sequence's bounds
    */
+  @MethodId(287358053)
   void restartSequence(long sequenceId, long value);
 
   /**
    * The current end of the write set, for {@link #rollbackTo}: a savepoint or the start of a
    * statement.
    */
+  @MethodId(617027866)
   int position();
 
   /** The participant of this transaction, which the first call makes. Thread-safe. */
+  @MethodId(854071512)
   Participant participant(Supplier<Participant> first);
 
   /** Notes that the participant writes, so that the {@link #position} advances. */
+  @MethodId(-76480104)
   void participantWrites();
 
   /** Forgets every write and catalog change made after the position. */
+  @MethodId(646366707)
   void rollbackTo(int position);
 
   /**
    * Checks at a statement's end what only then can be checked: foreign keys of what was written
    * since the position (23503).
    */
+  @MethodId(-1610337028)
   void completeStatement(int position);
 
   /**
@@ -316,6 +368,7 @@ public interface Transaction extends AutoCloseable {
    *
    * @return the commit timestamp, or the snapshot timestamp when nothing was written
    */
+  @MethodId(-1224316504)
   default long commit() {
     return commit(CommitWait.SLEEPING);
   }
@@ -325,12 +378,15 @@ public interface Transaction extends AutoCloseable {
    *
    * @param wait how the calling thread waits
    */
+  @MethodId(-1889915652)
   long commit(CommitWait wait);
 
   /** Ends the transaction without a trace; allowed in every state. */
+  @MethodId(-1246299115)
   void rollback();
 
   /** Rolls back unless the transaction has ended. */
   @Override
+  @MethodId(-1093193271)
   void close();
 }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.json;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.WireNames;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Records as JSON objects: one member a component, in order, by its name; null components are left
  * out. Components are text, numbers, booleans, enums (by name), lists, maps from text to text,
  * records, and sealed interfaces of records (with a member {@code "is"} that holds the record's
- * simple name). A member that is absent reads as null, 0, false, or an empty list or map, so that
- * components can be added; renaming one changes the format. Stateless.
+ * tag). A member that is absent reads as null, 0, false, or an empty list or map, so that
+ * components can be added; a renamed one needs a {@code WireName}. Stateless.
  */
 public final class RecordJson {
   private static final String KIND = "is";
@@ -34,12 +35,12 @@ public final class RecordJson {
   private static Map<String, Object> toJson(Record value, Class<?> declared) {
     Map<String, Object> json = new LinkedHashMap<>();
     if (declared.isInterface()) {
-      json.put(KIND, value.getClass().getSimpleName());
+      json.put(KIND, WireNames.of(value.getClass()));
     }
     for (RecordComponent component : value.getClass().getRecordComponents()) {
       Object member = get(value, component);
       if (member != null) {
-        json.put(component.getName(), valueToJson(member, component.getGenericType()));
+        json.put(WireNames.of(component), valueToJson(member, component.getGenericType()));
       }
     }
     return json;
@@ -60,7 +61,7 @@ public final class RecordJson {
       case Boolean flag -> flag;
       case Integer number -> (long) number;
       case Long number -> number;
-      case Enum<?> constant -> constant.name();
+      case Enum<?> constant -> WireNames.of(constant);
       case Record nested -> toJson(nested, raw(declared));
       case List<?> list -> {
         Type element = argument(declared, 0);
@@ -138,7 +139,7 @@ public final class RecordJson {
       return json;
     } else if (raw.isEnum()) {
       for (Object constant : raw.getEnumConstants()) {
-        if (((Enum<?>) constant).name().equals(json)) {
+        if (WireNames.of((Enum<?>) constant).equals(json)) {
           return constant;
         }
       }
@@ -152,7 +153,7 @@ public final class RecordJson {
     if (declared.isSealed()) {
       type = null;
       for (Class<?> candidate : declared.getPermittedSubclasses()) {
-        if (candidate.getSimpleName().equals(json.get(KIND))) {
+        if (WireNames.of(candidate).equals(json.get(KIND))) {
           type = candidate;
         }
       }
@@ -166,7 +167,7 @@ public final class RecordJson {
     for (int i = 0; i < components.length; i++) {
       types[i] = components[i].getType();
       values[i] =
-          fromValue(json.get(components[i].getName()), components[i].getGenericType(), source);
+          fromValue(json.get(WireNames.of(components[i])), components[i].getGenericType(), source);
       if (values[i] == null
           && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
         throw misfit(source, type, null);

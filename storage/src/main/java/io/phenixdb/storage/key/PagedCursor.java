@@ -1,5 +1,6 @@
 package io.phenixdb.storage.key;
 
+import io.phenixdb.storage.protocol.MethodId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,6 +29,7 @@ public final class PagedCursor extends IndexCursor {
   @FunctionalInterface
   public interface Pages {
     /** The next entries; fewer than {@code most} only at the end. */
+    @MethodId(-1227326107)
     List<Entry> next(int most);
   }
 

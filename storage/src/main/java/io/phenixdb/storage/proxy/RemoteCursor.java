@@ -3,6 +3,7 @@ package io.phenixdb.storage.proxy;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.rpc.Conversation;
 import io.phenixdb.storage.rpc.Pipelined;
@@ -23,10 +24,13 @@ final class RemoteCursor implements BatchCursor {
   interface Pages {
     /** Computes the next page before it is asked for. */
     @Pipelined
+    @MethodId(1654887874)
     void prefetch();
 
+    @MethodId(-2017844034)
     Page next();
 
+    @MethodId(890859695)
     void close();
   }
 

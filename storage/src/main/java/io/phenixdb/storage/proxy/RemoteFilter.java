@@ -1,5 +1,6 @@
 package io.phenixdb.storage.proxy;
 
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.vector.BatchFilter;
 import java.util.Arrays;
 
@@ -7,8 +8,10 @@ import java.util.Arrays;
 record RemoteFilter(Service service) implements BatchFilter {
   /** The filter as it is called over the network. */
   interface Service {
+    @MethodId(1645618883)
     int[] accepted(long[] rowIds);
 
+    @MethodId(788128455)
     double share();
   }
 

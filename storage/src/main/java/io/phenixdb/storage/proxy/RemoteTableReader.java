@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.key.IndexCursor;
 import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.key.PagedCursor;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
@@ -19,30 +20,43 @@ import java.util.List;
 record RemoteTableReader(Service service) implements TableReader {
   /** The table as it is called over the network. */
   interface Service {
+    @MethodId(-1559107863)
     RemoteCursor.Pages scan(ScanRequest request);
 
+    @MethodId(1692769519)
     PagedCursor.Pages scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending);
 
+    @MethodId(-416910847)
     long[] lookup(int key, Batch keys);
 
+    @MethodId(-1412961449)
     long lookupLong(int key, long value);
 
+    @MethodId(838014685)
     long[] lookupAll(LookupIndex index, Batch key);
 
+    @MethodId(1154039171)
     Fetched fetch(long[] rowIds, int[] columns, boolean peek);
 
+    @MethodId(279484174)
     Summary summary();
 
+    @MethodId(-1939624373)
     long estimatedRows(LookupIndex index, List<KeyRange> ranges);
 
+    @MethodId(1682967107)
     long estimatedRows(ScanRequest request);
 
+    @MethodId(1260464388)
     long[] keptSince(long[] rowIds, long timestamp);
 
+    @MethodId(-275045026)
     boolean visible(long rowId);
 
+    @MethodId(1834484576)
     Tier tier(long rowId);
 
+    @MethodId(-1790295993)
     List<TierUsage> tierUsage();
   }
 

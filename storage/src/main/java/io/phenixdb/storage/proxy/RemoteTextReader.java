@@ -1,5 +1,6 @@
 package io.phenixdb.storage.proxy;
 
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.TextReader;
 import io.phenixdb.storage.text.CorpusStatistics;
@@ -17,14 +18,19 @@ record RemoteTextReader(Service service) implements TextReader {
   /** The index as it is called over the network. */
   interface Service extends QueryWeights.Counts {
     /** A query without weights. */
+    @MethodId(1963624610)
     Prepared parse(QueryText text);
 
+    @MethodId(858361403)
     Size size();
 
+    @MethodId(286872955)
     TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter);
 
+    @MethodId(1678250849)
     @Nullable TextMatches bestAsking(Prepared query, int limit, BatchFilter filter);
 
+    @MethodId(-641444596)
     TextMatches all(Prepared query);
   }
 

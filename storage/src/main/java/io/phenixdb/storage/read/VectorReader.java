@@ -1,5 +1,6 @@
 package io.phenixdb.storage.read;
 
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.vector.BatchFilter;
 import io.phenixdb.storage.vector.VectorMatches;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public interface VectorReader {
    * @param filter rows that count, or null for all; a small set is ranked exactly instead of
    *     searched
    */
+  @MethodId(45571586)
   VectorMatches nearest(float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter);
 
   /**
@@ -27,6 +29,7 @@ public interface VectorReader {
    * @param accuracyPercent as there
    * @return null when it had better be put to all rows: it accepts few near the query
    */
+  @MethodId(551658440)
   @Nullable VectorMatches nearestAsking(
       float[] query, int k, int accuracyPercent, BatchFilter filter);
 
@@ -34,6 +37,7 @@ public interface VectorReader {
    * The recall of one search: the share of the {@code k} nearest visible rows that the index finds
    * at its own target, 1 where there are no rows. Of equally distant rows each will do.
    */
+  @MethodId(814744343)
   default double recall(float[] query, int k) {
     VectorMatches exact = nearest(query, k, 100, null);
     if (exact.count() == 0) {
@@ -49,5 +53,6 @@ public interface VectorReader {
   }
 
   /** All visible rows at a distance of at most {@code radius}, exact. */
+  @MethodId(1897027428)
   VectorMatches within(float[] query, double radius, @Nullable RowIdSet filter);
 }

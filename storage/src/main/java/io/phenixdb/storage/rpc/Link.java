@@ -9,6 +9,7 @@ import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.WireNames;
 import io.phenixdb.storage.wire.Codec;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,13 +31,29 @@ final class Link implements NodeChannel.Receiver {
   /** The heartbeat intervals without a message after which the other node counts as failed. */
   private static final int MAX_SILENT_BEATS = 8;
 
-  /** The kinds of messages. Their ordinals are part of the format. */
+  /** The kinds of messages. */
   enum Kind {
-    HEARTBEAT,
-    OPEN,
-    FRAMES,
-    SIGNAL,
-    CLOSE
+    HEARTBEAT(0),
+    OPEN(1),
+    FRAMES(2),
+    SIGNAL(3),
+    CLOSE(4);
+
+    private final int code;
+
+    Kind(int code) {
+      this.code = code;
+    }
+
+    static Kind read(ByteReader in) {
+      int code = in.getByte();
+      for (Kind kind : values()) {
+        if (kind.code == code) {
+          return kind;
+        }
+      }
+      throw in.corrupt("a message of the unknown kind " + code);
+    }
   }
 
   private final RpcNode node;
@@ -69,7 +86,7 @@ final class Link implements NodeChannel.Receiver {
   }
 
   Conversation open(Class<?> service) {
-    return register(lastId.incrementAndGet(), service.getSimpleName());
+    return register(lastId.incrementAndGet(), WireNames.of(service));
   }
 
   private Conversation register(long id, @Nullable String service) {
@@ -88,7 +105,7 @@ final class Link implements NodeChannel.Receiver {
   void send(Kind kind, long id, Consumer<ByteWriter> body) {
     ByteWriter out = new ByteWriter(256);
     out.putByte(VERSION);
-    out.putByte(kind.ordinal());
+    out.putByte(kind.code);
     out.putLong(node.clock().now());
     out.putVarLong(id);
     body.accept(out);
@@ -125,7 +142,7 @@ final class Link implements NodeChannel.Receiver {
       if (in.getByte() != VERSION) {
         throw in.corrupt("an unknown protocol version");
       }
-      Kind kind = Kind.values()[in.getByte()];
+      Kind kind = Kind.read(in);
       node.clock().observe(in.getLong());
       dispatch(kind, in.getVarLong(), in);
     } catch (RuntimeException e) {

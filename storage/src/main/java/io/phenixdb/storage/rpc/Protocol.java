@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.wire.Codecs;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -11,11 +12,20 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The interfaces that can be called remotely, and the encoding of their values. Thread-safe. */
 public final class Protocol {
+  /** The ids of the methods that cannot carry a {@link MethodId}. */
+  private static final Map<Class<?>, Map<String, Integer>> JDK_IDS =
+      Map.of(
+          LongConsumer.class,
+          Map.of("accept", -468187447, "andThen", 1301140455),
+          LongSupplier.class,
+          Map.of("getAsLong", 442125407));
+
   private final Codecs codecs;
   private final Map<Class<?>, ByReference<?, ?>> references = new HashMap<>();
   private final Map<Method, Integer> ids = new HashMap<>();
@@ -33,19 +43,22 @@ public final class Protocol {
   }
 
   private void register(Method method) {
-    String signature =
-        method.getDeclaringClass().getSimpleName()
-            + "."
-            + method.getName()
-            + Arrays.stream(method.getParameterTypes())
-                .map(Class::getSimpleName)
-                .collect(Collectors.joining(",", "(", ")"));
+    Integer id = declaredId(method);
+    if (id == null) {
+      return;
+    }
     method.setAccessible(true);
-    ids.put(method, signature.hashCode());
-    if (methods.put(signature.hashCode(), method) instanceof Method other
-        && !other.equals(method)) {
+    ids.put(method, id);
+    if (methods.put(id, method) instanceof Method other && !other.equals(method)) {
       throw new IllegalArgumentException(method + " and " + other + " have the same id");
     }
+  }
+
+  private static @Nullable Integer declaredId(Method method) {
+    if (method.getAnnotation(MethodId.class) instanceof MethodId id) {
+      return id.value();
+    }
+    return JDK_IDS.getOrDefault(method.getDeclaringClass(), Map.of()).get(method.getName());
   }
 
   Codecs codecs() {
@@ -57,7 +70,7 @@ public final class Protocol {
   }
 
   int id(Method method) {
-    return requireNonNull(ids.get(method));
+    return requireNonNull(ids.get(method), () -> method + " has no @MethodId");
   }
 
   Method method(int id) {

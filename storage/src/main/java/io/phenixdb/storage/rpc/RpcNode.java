@@ -2,6 +2,7 @@ package io.phenixdb.storage.rpc;
 
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.ShardNodes;
+import io.phenixdb.storage.protocol.WireNames;
 import io.phenixdb.storage.state.HybridClock;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +45,7 @@ public final class RpcNode implements AutoCloseable {
 
   /** Offers a service; the factory makes the object that answers one conversation. */
   public <T> void offer(Class<T> service, Function<Conversation, T> factory) {
-    services.put(service.getSimpleName(), factory);
+    services.put(WireNames.of(service), factory);
   }
 
   /** Starts to answer other nodes. */

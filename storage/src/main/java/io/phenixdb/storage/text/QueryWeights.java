@@ -1,5 +1,6 @@
 package io.phenixdb.storage.text;
 
+import io.phenixdb.storage.protocol.MethodId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,11 @@ public final class QueryWeights {
   /** How many texts have words. */
   @FunctionalInterface
   public interface Counts {
+    @MethodId(-1575968334)
     long textsWith(String word);
 
     /** The sum over all words that count: a text with two of them may be counted twice. */
+    @MethodId(-1317682282)
     default long textsWith(Spellings spellings) {
       return 0;
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.text;
 
+import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 
 /**
@@ -11,9 +12,11 @@ public sealed interface TextQuery {
   TextQuery NOTHING = new Clauses(List.of(), List.of(), List.of());
 
   /** Texts with a word, as it is indexed. */
+  @WireName("Word")
   record Word(String word) implements TextQuery {}
 
   /** Texts with a word that starts so; worth {@link #PREFIX_SCORE}, whichever it is. */
+  @WireName("Prefix")
   record Prefix(String start) implements TextQuery {}
 
   /** What a text gets for a {@link Prefix}. */
@@ -25,6 +28,7 @@ public sealed interface TextQuery {
    * @param words at least two
    * @param offsets of the words from the first one, ascending
    */
+  @WireName("Phrase")
   record Phrase(List<String> words, List<Integer> offsets) implements TextQuery {
     public Phrase {
       words = List.copyOf(words);
@@ -38,6 +42,7 @@ public sealed interface TextQuery {
    *
    * @param edits 0 to 2
    */
+  @WireName("Variants")
   record Variants(List<String> words, int edits) implements TextQuery {
     public Variants {
       words = List.copyOf(words);
@@ -45,12 +50,14 @@ public sealed interface TextQuery {
   }
 
   /** Every text. */
+  @WireName("Every")
   record Every() implements TextQuery {}
 
   /**
    * Texts that match all of some queries, none of others and, where nothing must match, at least
    * one of those that may.
    */
+  @WireName("Clauses")
   record Clauses(List<TextQuery> must, List<TextQuery> should, List<TextQuery> mustNot)
       implements TextQuery {
     public Clauses {

@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.rpc.Pipelined;
 import io.phenixdb.storage.state.DatabaseState;
@@ -58,48 +59,62 @@ public interface BranchOperations {
   /** The referential actions of one foreign key for one release. */
   interface Actions {
     /** Finds the referring rows, and returns whether there are any. */
+    @MethodId(-1525222741)
     boolean find();
 
     /** Changes the rows that were found, or raises 23503. */
+    @MethodId(932068475)
     void run();
   }
 
   /** Takes over changed settings. */
   @Pipelined
+  @MethodId(1688985060)
   void configure(Settings settings);
 
   /** As {@link Transaction#startStatement} at READ COMMITTED. */
   @Pipelined
+  @MethodId(-2105721558)
   void startStatement(Snapshot snapshot);
 
   /** As {@link Transaction#startAgain}. */
+  @MethodId(-1246597925)
   void startAgain(Snapshot snapshot);
 
   /** Takes over a catalog change that shard 0 has checked. */
+  @MethodId(-1222636878)
   void adopt(CatalogChange change, long version);
 
   /** The rows of this shard alone. */
+  @MethodId(-635278534)
   ConstraintRows rows();
 
   /** Reads a {@link io.phenixdb.storage.catalog.LearnedTable}, which causes no conflicts. */
+  @MethodId(-385261587)
   TableReader learned(TableDefinition table);
 
   /** The rows of tables that graphs learn from that were fetched since the last call. */
+  @MethodId(1787799095)
   List<TableAccess> takeReads();
 
   /** Makes the commit fail with 40001 if others have changed a table on this shard. */
+  @MethodId(-1514406875)
   void dependOn(TableDefinition table);
 
   /** Those of some rows that the transaction sees. */
+  @MethodId(-36452701)
   long[] visibleRows(TableDefinition table, long[] rowIds);
 
   /** Locks those of some rows that are visible, unchanged and free, and returns their ids. */
+  @MethodId(-838709746)
   long[] claimVisible(TableDefinition table, long[] rowIds);
 
   /** The ids of the transaction's own rows of a table. */
+  @MethodId(-1615942068)
   long[] ownRowIds(TableDefinition table);
 
   /** The ids that the new rows of a table have on this shard, after the commit. */
+  @MethodId(483873023)
   long[] committedRowIds(long tableId);
 
   /**
@@ -107,6 +122,7 @@ public interface BranchOperations {
    *
    * @param changed the columns whose constraints must be checked; null for all
    */
+  @MethodId(2062667026)
   long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed);
 
   /**
@@ -114,6 +130,7 @@ public interface BranchOperations {
    *
    * @param removesKeys whether unique keys may disappear from the table
    */
+  @MethodId(-1386879933)
   void release(TableDefinition table, long[] rowIds, boolean removesKeys);
 
   /**
@@ -121,20 +138,25 @@ public interface BranchOperations {
    *
    * @param values one column for each column of the key
    */
+  @MethodId(1836007422)
   void requireAbsent(TableDefinition table, KeyDefinition key, Batch values);
 
   /** The first release from a position on, or null. */
+  @MethodId(-1226305586)
   @Nullable Release nextRelease(int position);
 
   /** The actions for the release at a position and the n-th foreign key to its table. */
+  @MethodId(-1930854366)
   Actions actions(int position, int foreignKey);
 
   /**
    * Checks the rows written since a position against foreign keys, period keys and exclusion
    * constraints.
    */
+  @MethodId(1176799873)
   void checkRows(int position);
 
   /** Checks the deferred constraints. */
+  @MethodId(200418728)
   void checkDeferred();
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.protocol.MethodId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -17,15 +18,19 @@ public interface CommitParty {
   CommitParty NONE = new All(List.of());
 
   /** Whether others have changed a table since the transaction's first snapshot. */
+  @MethodId(45656750)
   boolean contended(long tableId);
 
   /** The positions of those values of a unique key that a row will have. */
+  @MethodId(989107220)
   BitSet existing(TableDefinition table, List<Integer> ordinals, Batch keys);
 
   /** The positions of those values of a foreign key that a row will have. */
+  @MethodId(1062268443)
   BitSet referring(TableDefinition table, List<Integer> ordinals, Batch keys);
 
   /** Raises 23505 if another transaction has committed one of some values of a unique key. */
+  @MethodId(-1840347067)
   void requireUnique(TableDefinition table, KeyDefinition key, Batch values);
 
   /** All of some parties but one. */

@@ -3,13 +3,15 @@ package io.phenixdb.storage.wire;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.protocol.NotSent;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A record: its components in the order of their declaration. */
+/** A record: its components in the order of their declaration, except those {@link NotSent}. */
 final class RecordCodec implements Codec {
   private final Codecs codecs;
   private final RecordComponent[] components;
@@ -35,13 +37,27 @@ final class RecordCodec implements Codec {
     Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
   }
 
+  private Codec codecOf(RecordComponent component) {
+    return component.isAnnotationPresent(NotSent.class)
+        ? new Omitted(Array.get(Array.newInstance(component.getType(), 1), 0))
+        : codecs.of(component.getGenericType());
+  }
+
+  /** Takes no bytes, and reads as the default value of its type. */
+  private record Omitted(@Nullable Object zero) implements Codec {
+    @Override
+    public void write(@Nullable Object value, ByteWriter out, Catalog catalog) {}
+
+    @Override
+    public @Nullable Object read(ByteReader in, Catalog catalog) {
+      return zero;
+    }
+  }
+
   private Codec[] parts() {
     Codec[] known = parts;
     if (known == null) {
-      known =
-          Arrays.stream(components)
-              .map(component -> codecs.of(component.getGenericType()))
-              .toArray(Codec[]::new);
+      known = Arrays.stream(components).map(this::codecOf).toArray(Codec[]::new);
       parts = known;
     }
     return known;

@@ -1,8 +1,11 @@
 package io.phenixdb.storage.wire;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.protocol.WireNames;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -64,12 +67,15 @@ final class ScalarCodecs {
 
   private static Codec ofEnum(Class<?> type) {
     Map<String, Object> constants = new HashMap<>();
+    Map<Object, String> tags = new HashMap<>();
     for (Object constant : type.getEnumConstants()) {
-      constants.put(((Enum<?>) constant).name(), constant);
+      String tag = WireNames.of((Enum<?>) constant);
+      constants.put(tag, constant);
+      tags.put(constant, tag);
     }
     return codec(
         Object.class,
-        (out, constant) -> out.putString(((Enum<?>) constant).name()),
+        (out, constant) -> out.putString(requireNonNull(tags.get(constant))),
         in -> {
           String name = in.getString();
           Object constant = constants.get(name);

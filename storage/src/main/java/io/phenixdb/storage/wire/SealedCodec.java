@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.protocol.WireNames;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a sealed type: the simple name of its class, then the value. */
+/** A value of a sealed type: the tag of its class, then the value. */
 final class SealedCodec implements Codec {
   private final Codecs codecs;
   private final Map<String, Class<?>> permitted = new HashMap<>();
@@ -23,9 +24,8 @@ final class SealedCodec implements Codec {
   private void permit(Class<?> type) {
     if (type.isSealed() && !type.isEnum()) {
       Arrays.stream(type.getPermittedSubclasses()).forEach(this::permit);
-    } else if (permitted.put(type.getSimpleName(), type) instanceof Class<?> other
-        && other != type) {
-      throw new IllegalArgumentException(type + " and " + other + " have the same simple name");
+    } else if (permitted.put(WireNames.of(type), type) instanceof Class<?> other && other != type) {
+      throw new IllegalArgumentException(type + " and " + other + " have the same tag");
     }
   }
 
@@ -35,7 +35,7 @@ final class SealedCodec implements Codec {
         value instanceof Enum<?> constant
             ? constant.getDeclaringClass()
             : requireNonNull(value).getClass();
-    out.putString(type.getSimpleName());
+    out.putString(WireNames.of(type));
     codecs.of(type).write(value, out, catalog);
   }
 

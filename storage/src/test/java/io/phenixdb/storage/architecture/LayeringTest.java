@@ -21,6 +21,7 @@ class LayeringTest {
   /** From the bottom: a package uses those before it alone. */
   private static final List<String> ORDER =
       List.of(
+          "protocol",
           "error",
           "access",
           "file",

@@ -8,11 +8,14 @@ import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.state.HybridClock;
 import io.phenixdb.storage.state.QuorumWait;
 import io.phenixdb.storage.wire.Codecs;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -36,17 +39,23 @@ class ConversationTest {
   private final RpcNode client = new RpcNode(wire, protocol, clientClock, Runnable::run);
   private final CompletableFuture<Void> released = new CompletableFuture<>();
 
+  @WireName("S")
   interface Service {
+    @MethodId(1)
     long plusOne(LongSupplier value);
 
+    @MethodId(2)
     LongSupplier constant(long value);
 
     @Pipelined
+    @MethodId(3)
     void requirePositive(long value);
 
     @Pipelined
+    @MethodId(4)
     CompletableFuture<Void> checked(long value);
 
+    @MethodId(5)
     CompletableFuture<Void> after(CompletableFuture<Void> signal);
   }
 
@@ -225,5 +234,15 @@ class ConversationTest {
       }
       assertEquals(i, service.constant(i).getAsLong());
     }
+  }
+
+  @Test
+  void aCallCarriesTheDeclaredTagAndId() {
+    assertEquals(7, open().constant(7).getAsLong());
+    String message = HexFormat.of().formatHex(wire.sent.getFirst());
+    assertEquals("0101", message.substring(0, 4));
+    assertEquals(
+        "01" + "0153" + "0400" + "000002000000030700000000000000" + "0400" + "00035f4c5a1a05",
+        message.substring(20));
   }
 }
