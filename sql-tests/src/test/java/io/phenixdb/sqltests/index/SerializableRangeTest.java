@@ -35,17 +35,29 @@ class SerializableRangeTest {
           """)
   void aChangeConflictsOnlyInsideTheRange(String read, String change, boolean conflicts)
       throws SQLException {
+    assertConflict(
+        conflicts,
+        "SELECT b FROM t WHERE " + read,
+        change,
+        "CREATE TABLE t (a INT, b INT, tags INT[], PRIMARY KEY (a, b))",
+        "CREATE INDEX ON t USING gin (tags)",
+        "INSERT INTO t SELECT 1, i, ARRAY[i] FROM generate_series(10, 90, 10) g(i)");
+  }
+
+  private static void assertConflict(
+      boolean conflicts, String query, String change, String... setUp) throws SQLException {
     try (Connection reader = DriverManager.getConnection(URL);
         Connection writer = DriverManager.getConnection(URL);
         Statement reading = reader.createStatement();
         Statement writing = writer.createStatement()) {
-      writing.execute("CREATE TABLE t (a INT, b INT, tags INT[], PRIMARY KEY (a, b))");
-      writing.execute("CREATE INDEX ON t USING gin (tags)");
+      for (String sql : setUp) {
+        writing.execute(sql);
+      }
       writing.execute("CREATE TABLE log (n INT)");
-      writing.execute("INSERT INTO t SELECT 1, i, ARRAY[i] FROM generate_series(10, 90, 10) g(i)");
       reader.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       reader.setAutoCommit(false);
-      reading.execute("INSERT INTO log SELECT b FROM t WHERE " + read);
+      reading.execute("INSERT INTO log VALUES (0)");
+      reading.execute("INSERT INTO log " + query);
       writing.execute(change);
       if (conflicts) {
         assertEquals("40001", assertThrows(SQLException.class, reader::commit).getSQLState());
@@ -53,5 +65,28 @@ class SerializableRangeTest {
         reader.commit();
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          NUMERIC(19, 4); v < 100;       -50;        true
+          NUMERIC(19, 4); v > -10;       200;        true
+          NUMERIC(19, 4); v > 100;       -50;        false
+          NUMERIC;        v = 1.5;       1.50;       true
+          CITEXT;         v = 'ida';     'Ida';      true
+          INTERVAL;       v <= '1 day';  '24 hours'; true
+          DOUBLE;         v > 1;         'NaN';      true
+          """)
+  void theRangeOfAScanFollowsTheOrderOfItsType(
+      String type, String read, String value, boolean conflicts) throws SQLException {
+    assertConflict(
+        conflicts,
+        "SELECT 1 FROM t WHERE " + read,
+        "INSERT INTO t VALUES (" + value + ")",
+        "CREATE TABLE t (v " + type + ")");
   }
 }

@@ -1,12 +1,8 @@
 package io.phenixdb.storage.layout;
 
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.segment.ZoneMap;
 import io.phenixdb.storage.type.DataType;
@@ -25,14 +21,15 @@ public final class KeySample {
   private static final int BLOCKS = 32;
   private static final int ROWS_PER_BLOCK = 64;
 
-  /** NULL comes first. */
-  private static final Comparator<@Nullable Object> ORDER =
-      Comparator.nullsFirst(KeySample::compare);
+  private final BoundOrder order;
+  private final Comparator<@Nullable Object> nullsFirst;
 
   private final @Nullable Object[] keys;
 
   /** Samples blocks that are spread evenly over the segments. */
   public KeySample(List<Segment> segments, ColumnDefinition column) {
+    this.order = BoundOrder.of(column.type());
+    this.nullsFirst = Comparator.nullsFirst(order);
     int step = Math.ceilDiv(segments.stream().mapToInt(Segment::blockCount).sum(), BLOCKS);
     Random random = new Random(0); // Even steps would meet the period of generated values.
     List<@Nullable Object> found = new ArrayList<>();
@@ -41,40 +38,19 @@ public final class KeySample {
       for (int block = 0; block < segment.blockCount(); block++) {
         if (number++ % step == 0) {
           ColumnVector values = segment.column(block, column.id(), column.type());
-          random.ints(ROWS_PER_BLOCK, 0, values.size()).forEach(row -> found.add(key(values, row)));
+          random
+              .ints(ROWS_PER_BLOCK, 0, values.size())
+              .forEach(row -> found.add(BoundOrder.bound(values, row)));
         }
       }
     }
-    found.sort(ORDER);
+    found.sort(nullsFirst);
     this.keys = found.toArray();
   }
 
   /** Whether zone maps have bounds for the values of a type. */
   public static boolean isOrdered(DataType type) {
     return type.layout() != Layout.VECTOR && type.layout() != Layout.ARRAY;
-  }
-
-  /** A value as a zone map has it. */
-  static @Nullable Object key(ColumnVector values, int row) {
-    if (values.isNull(row)) {
-      return null;
-    }
-    return switch (values) {
-      case LongColumn longs -> longs.get(row);
-      case DoubleColumn doubles -> doubles.get(row) + 0.0;
-      case BytesColumn bytes ->
-          Arrays.copyOfRange(bytes.bytes(), bytes.start(row), bytes.keyEnd(row));
-      case VectorColumn _, ArrayColumn _ ->
-          throw new IllegalArgumentException(values.type() + " has no order");
-    };
-  }
-
-  private static int compare(Object left, Object right) {
-    return switch (left) {
-      case Long number -> number.compareTo((Long) right);
-      case Double number -> number.compareTo((Double) right);
-      default -> Arrays.compareUnsigned((byte[]) left, (byte[]) right);
-    };
   }
 
   /** The number of different results of {@link #bucket}. */
@@ -84,7 +60,7 @@ public final class KeySample {
 
   /** A number that grows with the value. A sampled value shares its number with no other one. */
   public int bucket(ColumnVector values, int row) {
-    int found = Arrays.binarySearch(keys, key(values, row), ORDER);
+    int found = Arrays.binarySearch(keys, BoundOrder.bound(values, row), nullsFirst);
     return found >= 0 ? 2 * found + 1 : 2 * (-found - 1);
   }
 
@@ -98,7 +74,7 @@ public final class KeySample {
       int first = Math.max(nulls, range * keys.length / ranges);
       int last = Math.min(keys.length - 1, (range + 1) * keys.length / ranges);
       if (first <= last) {
-        zones.add(new ZoneMap(0, keys[first], keys[last]));
+        zones.add(new ZoneMap(order, 0, keys[first], keys[last]));
       }
     }
     return zones;

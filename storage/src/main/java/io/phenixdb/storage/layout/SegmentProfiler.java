@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.codec.BlockCodec;
 import io.phenixdb.storage.delta.RowSizes;
+import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.report.ColumnProfile;
 import io.phenixdb.storage.segment.Segment;
 import java.nio.ByteBuffer;
@@ -79,7 +80,7 @@ public final class SegmentProfiler {
   private static double entropyBits(ColumnVector values) {
     Map<Optional<Object>, Integer> counts = new HashMap<>();
     for (int row = 0; row < values.size(); row++) {
-      Object key = KeySample.key(values, row);
+      Object key = BoundOrder.bound(values, row);
       Object hashable = key instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : key;
       counts.merge(Optional.ofNullable(hashable), 1, Integer::sum);
     }

@@ -183,7 +183,7 @@ record SegmentFooter(
     int blockCount = in.getCount(33);
     long pagesBytes = 0;
     for (int i = 0; i < blockCount; i++) {
-      Block block = readBlock(in, width, pagesBytes, fileBytes);
+      Block block = readBlock(in, columns, pagesBytes, fileBytes);
       pagesBytes = width == 0 ? 0 : block.parts().getLast().endOfPages();
       blocks.add(block);
     }
@@ -198,7 +198,8 @@ record SegmentFooter(
     return new SegmentFooter(tableId, columns, pagesAt, blocks, sorted);
   }
 
-  private static Block readBlock(ByteReader in, int width, long pagesBytes, long fileBytes) {
+  private static Block readBlock(
+      ByteReader in, List<SegmentColumn> columns, long pagesBytes, long fileBytes) {
     long rows = in.getVarLong();
     if (rows < 1 || rows > MAX_BLOCK_ROWS) {
       throw in.corrupt("a block of " + rows + " rows");
@@ -209,14 +210,14 @@ record SegmentFooter(
     long maxBegin = in.getLong();
     List<BlockPart> parts = new ArrayList<>();
     long pages = pagesBytes;
-    for (int i = 0; i < width; i++) {
+    for (SegmentColumn column : columns) {
       long offset = in.getLong();
       int length = in.getInt();
       int crc = in.getInt();
       if (offset < HEADER_BYTES || length < 1 || offset > fileBytes - length) {
         throw in.corrupt("a block at offset " + offset + " of " + length + " bytes");
       }
-      BlockPart part = new BlockPart(offset, length, crc, ZoneMap.read(in), pages);
+      BlockPart part = new BlockPart(offset, length, crc, ZoneMap.read(in, column.type()), pages);
       pages = part.endOfPages();
       parts.add(part);
     }

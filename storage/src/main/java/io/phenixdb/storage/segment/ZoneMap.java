@@ -8,8 +8,10 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.TimeSpans;
+import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -17,15 +19,30 @@ import org.jspecify.annotations.Nullable;
  * What a block knows about the values of a column: how many are NULL, and the smallest and largest
  * of the others. No bounds where the layout has no order, a value is NaN, or it is too long.
  *
- * @param min Long, Double or byte[] (compared as unsigned bytes; the key of an extended value);
- *     null without {@code max}
+ * @param min in {@code order}; null without {@code max}
  */
-public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max) {
+public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nullable Object max) {
   private static final int MAX_BOUND_BYTES = 256;
   private static final int NONE = 0;
   private static final int LONGS = 1;
   private static final int DOUBLES = 2;
   private static final int BYTES = 3;
+
+  /**
+   * Drops inverted bounds. The file format chooses byte strings by their unsigned order, which for
+   * wide decimals is valid only if all have the same sign. With mixed signs it gives a positive
+   * minimum and a negative maximum.
+   */
+  public ZoneMap {
+    if (min != null && max != null && order.compare(min, max) > 0) {
+      min = null;
+      max = null;
+    }
+  }
+
+  private ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max) {
+    this(BoundOrder.NATURAL, nullCount, min, max);
+  }
 
   /** The zone map of all rows of a column. */
   public static ZoneMap of(ColumnVector column) {
@@ -85,11 +102,11 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
       min = min < 0 || compare(column, row, min) < 0 ? row : min;
       max = max < 0 || compare(column, row, max) > 0 ? row : max;
     }
-    return new ZoneMap(nullCount, key(column, min), key(column, max));
-  }
-
-  private static byte[] key(BytesColumn column, int row) {
-    return Arrays.copyOfRange(column.bytes(), column.start(row), column.keyEnd(row));
+    return new ZoneMap(
+        BoundOrder.of(column.type()),
+        nullCount,
+        BoundOrder.bound(column, min),
+        BoundOrder.bound(column, max));
   }
 
   private static int compare(BytesColumn column, int left, int right) {
@@ -100,17 +117,6 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
         column.bytes(),
         column.start(right),
         column.keyEnd(right));
-  }
-
-  private static int compare(Object left, Object right) {
-    if (left instanceof Long a && right instanceof Long b) {
-      return Long.compare(a, b);
-    } else if (left instanceof Double a && right instanceof Double b) {
-      return a < b ? -1 : a > b ? 1 : 0;
-    } else if (left instanceof byte[] a && right instanceof byte[] b) {
-      return Arrays.compareUnsigned(a, b);
-    }
-    return 0;
   }
 
   /** Whether a row of the block may lie in a range; false is a promise. */
@@ -132,8 +138,8 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
     }
     Object lower = range.lower();
     Object upper = range.upper();
-    return (lower == null || compare(largest, lower) >= 0)
-        && (upper == null || compare(smallest, upper) <= 0);
+    return (lower == null || order.compare(largest, lower) >= 0)
+        && (upper == null || order.compare(smallest, upper) <= 0);
   }
 
   void write(ByteWriter out) {
@@ -157,7 +163,7 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
     }
   }
 
-  static ZoneMap read(ByteReader in) {
+  static ZoneMap read(ByteReader in, DataType type) {
     int nullCount = (int) in.getVarLong();
     return switch (in.getByte()) {
       case NONE -> new ZoneMap(nullCount, null, null);
@@ -168,7 +174,11 @@ public record ZoneMap(int nullCount, @Nullable Object min, @Nullable Object max)
               Double.longBitsToDouble(in.getLong()),
               Double.longBitsToDouble(in.getLong()));
       case BYTES ->
-          new ZoneMap(nullCount, in.getBytes(in.getCount(1)), in.getBytes(in.getCount(1)));
+          new ZoneMap(
+              BoundOrder.of(type),
+              nullCount,
+              in.getBytes(in.getCount(1)),
+              in.getBytes(in.getCount(1)));
       default -> throw in.corrupt("an unknown kind of bounds");
     };
   }

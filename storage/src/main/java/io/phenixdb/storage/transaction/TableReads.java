@@ -1,22 +1,19 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.key.HashIndex;
 import io.phenixdb.storage.key.KeyCursor;
 import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.read.ColumnRange;
+import io.phenixdb.storage.segment.ZoneMap;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a serializable transaction has read of a table: rows by key, rows in ranges, or everything.
@@ -125,27 +122,8 @@ final class TableReads {
 
   private static boolean within(Bound bound, RowBlock block, int offset) {
     ColumnVector value = value(block, offset, bound.column.id(), bound.column.type());
-    if (value.isNull(0)) {
-      return false;
-    }
-    Object lower = bound.range.lower();
-    Object upper = bound.range.upper();
-    return (lower == null || compare(value, lower) >= 0)
-        && (upper == null || compare(value, upper) <= 0);
-  }
-
-  /** 0 for what cannot be compared: it counts as within. */
-  private static int compare(ColumnVector value, @Nullable Object bound) {
-    if (value instanceof LongColumn longs && bound instanceof Long number) {
-      return Long.compare(longs.get(0), number);
-    }
-    if (value instanceof DoubleColumn doubles && bound instanceof Double number) {
-      // As SQL compares: both zeros are one.
-      return Double.compare(doubles.get(0) + 0.0, number + 0.0);
-    }
-    if (value instanceof BytesColumn bytes && bound instanceof byte[] other) {
-      return Arrays.compareUnsigned(bytes.get(0), other);
-    }
-    return 0;
+    Object key = BoundOrder.bound(value, 0);
+    return new ZoneMap(BoundOrder.of(value.type()), value.isNull(0) ? 1 : 0, key, key)
+        .mayMatch(bound.range, 1);
   }
 }
