@@ -43,6 +43,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,18 @@ public final class CalcitePlanner implements StatementPlanner {
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
   private record Cached(PlannedStatement statement, Map<Long, Integer> magnitudes) {}
+
+  /** The number of parameters in a statement, which need not have a plan. */
+  public static int parameterCount(String sql) {
+    BitSet indexes = new BitSet();
+    PhenixParser.parseStatement(
+        sql,
+        parameter -> {
+          indexes.set(parameter.getIndex());
+          return parameter;
+        });
+    return indexes.length();
+  }
 
   @Override
   public Map<Integer, ParameterUse> parameterUses(String sql) {

@@ -89,7 +89,9 @@ public final class FrameService {
         // Release 0cf23f79 and earlier do not send the number of kinds.
         meta.requireConnection(connectionId)
             .knowsKinds(request.remaining() > 0 ? request.getByte() : 0);
-        yield ok().toByteArray();
+        meta.requireConnection(connectionId)
+            .setSizedIntegers(FrameProtocol.hasSizedIntegers(request));
+        yield ok().putByte(FrameProtocol.SIZED_INTEGERS).toByteArray();
       }
       case CLOSE -> {
         meta.closeConnection(new ConnectionHandle(connectionId));

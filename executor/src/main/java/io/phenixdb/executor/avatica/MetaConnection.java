@@ -37,6 +37,7 @@ final class MetaConnection {
   private volatile int running = NOTHING;
   private volatile long lastUsedNanos;
   private volatile boolean extendedKinds = true;
+  private volatile boolean sizedIntegers = true;
 
   MetaConnection(
       Session session,
@@ -57,6 +58,18 @@ final class MetaConnection {
 
   Session session() {
     return session;
+  }
+
+  /**
+   * Whether a {@code Long} means BIGINT. Remote drivers of earlier releases send every integer as
+   * one.
+   */
+  boolean hasSizedIntegers() {
+    return sizedIntegers;
+  }
+
+  void setSizedIntegers(boolean sized) {
+    sizedIntegers = sized;
   }
 
   /** Whether the driver knows the kinds NUMERIC and INTERVAL. */

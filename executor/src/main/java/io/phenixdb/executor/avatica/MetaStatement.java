@@ -1,5 +1,6 @@
 package io.phenixdb.executor.avatica;
 
+import io.phenixdb.executor.connection.DeferredStatement;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -14,7 +15,9 @@ import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.batch.Batch;
+import java.math.BigInteger;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +80,8 @@ final class MetaStatement {
   private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
     GeneratedKeys generated =
         keys.wanted() ? new GeneratedKeys(true, keys.columns()) : GeneratedKeys.NONE;
-    return connection
-        .session()
-        .prepare(sql, Preparation.repeated(generated, timeoutMillis(timeoutMillis)));
+    return DeferredStatement.prepare(
+        connection.session(), sql, Preparation.repeated(generated, timeoutMillis(timeoutMillis)));
   }
 
   int id() {
@@ -162,12 +164,22 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
-      return run(required(), values, options, keysWanted, null);
+      return run(required(), asSent(values), options, keysWanted, null);
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     } finally {
       connection.unlock();
     }
+  }
+
+  /** The values with a {@link BigInteger} for each integer whose width the driver has not sent. */
+  private List<? extends @Nullable Object> asSent(List<? extends @Nullable Object> values) {
+    if (connection.hasSizedIntegers()) {
+      return values;
+    }
+    List<@Nullable Object> unsized = new ArrayList<>(values);
+    unsized.replaceAll(value -> value instanceof Long number ? BigInteger.valueOf(number) : value);
+    return unsized;
   }
 
   /** Prepares and runs a text. */
@@ -205,7 +217,10 @@ final class MetaStatement {
       boolean keys,
       @Nullable PreparedStatement owned)
       throws SQLException {
-    checkExpected(statement, options.expected(), keys);
+    checkExpected(
+        statement instanceof DeferredStatement deferred ? deferred.typedFor(values) : statement,
+        options.expected(),
+        keys);
     Result result =
         statement.execute(values, options.maxRows(), timeoutMillis(options.timeoutMillis()));
     List<String> warnings = result.warnings();
@@ -242,7 +257,9 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
-      return required().executeBatch(values);
+      return required()
+          .executeBatch(
+              connection.hasSizedIntegers() ? values : values.stream().map(this::asSent).toList());
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
     } finally {

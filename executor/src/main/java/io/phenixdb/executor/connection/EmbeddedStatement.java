@@ -58,6 +58,11 @@ final class EmbeddedStatement implements PreparedStatement {
   }
 
   @Override
+  public List<ResultColumn> columns(List<? extends @Nullable Object> parameters) {
+    return session.locked(() -> binder.bind(plan, parameters).plan().columns());
+  }
+
+  @Override
   public boolean returnsRows() {
     return !plan.columns().isEmpty() || plan.planned() instanceof PlannedStatement.Query;
   }

@@ -1,21 +1,23 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.conversion.JavaValueTypes;
+import io.phenixdb.executor.conversion.OwnTypes;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.parameter.ParameterUse;
+import io.phenixdb.planner.type.Casts;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +25,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the plan of a prepared statement for the values of an execution. Confined to the session.
  *
- * <p>A statement infers the type of a parameter from what stands beside it: in {@code price * ?} it
- * is that of the column. Where converting a value to that type would change the result, the
- * statement is planned with a cast to the value's own type. All other values run the statement's
- * usual plan, with its keys and indexes.
+ * <p>A statement infers the type of a parameter from what stands beside it, and guesses one where
+ * nothing does. Binding corrects that in two steps, each of which plans the statement with casts:
+ *
+ * <ol>
+ *   <li>A parameter whose type decides a result gets its own type: the declared one, or that of its
+ *       value ({@link OwnTypes}).
+ *   <li>A parameter whose type would round its value gets a wider one ({@link JavaValueTypes}).
+ * </ol>
+ *
+ * <p>All other values run the statement's usual plan, with its keys and indexes.
  */
 final class ParameterBinder {
+  private static final int KEPT_VARIANTS = 16;
+
   private final EmbeddedSession session;
   private final StatementPreparer preparer;
   private final Map<Integer, DataType> declared;
   private @Nullable Map<Integer, ParameterUse> uses;
   private @Nullable PreparedPlan latest;
+
+  /** The plans of {@link #variantsOf} by the own types that were asked for. */
+  private final Map<Map<Integer, DataType>, PreparedPlan> variants = new HashMap<>();
+
+  private @Nullable PreparedPlan variantsOf;
 
   /** A plan and the values to run it with. */
   record Bound(PreparedPlan plan, List<? extends @Nullable Object> values) {}
@@ -60,16 +75,15 @@ final class ParameterBinder {
     try {
       plan = planner.apply(ParameterCasts.NONE);
     } catch (DatabaseException failure) {
-      if (declared.isEmpty() || failure.state() != SqlState.UNDEFINED_FUNCTION) {
+      if (declared.isEmpty() || !DeferredStatement.mayLackTypes(failure)) {
         throw failure;
       }
-      // In UNNEST(?) and its like nothing but the declaration tells the type.
+      // In ? / ? and its like nothing but the declaration tells the type.
       return planner.apply(new ParameterCasts(declared));
     }
     return withDeclaredTypes(plan);
   }
 
-  /** Where the statement does not take the casts, the plan stays as it is. */
   private PreparedPlan withDeclaredTypes(PreparedPlan plan) {
     Map<Integer, DataType> casts = new HashMap<>();
     declared.forEach((index, type) -> {
@@ -77,47 +91,97 @@ final class ParameterBinder {
         casts.put(index, type);
       }
     });
-    try {
-      return casts.isEmpty() ? plan : withCasts(plan, casts);
-    } catch (DatabaseException refused) {
-      if (refused.state() == SqlState.QUERY_CANCELED) {
-        throw refused;
-      }
-      return plan;
-    }
+    return withOwnTypes(plan, casts);
   }
 
+  /** Clients declare text for strings of any type. Any other declared type replaces text. */
   private boolean needsCast(PreparedPlan plan, int index, DataType type) {
     DataType inferred = plan.parameters().get(index);
-    if (type.isCharacter() || inferred.equals(type)) {
-      return false;
-    }
-    if (inferred.kind() == TypeKind.NULL || inferred.isCharacter()) {
-      return true;
-    }
-    if (type.is(ExtendedKind.INTERVAL) && use(plan, index).isOperand()) {
-      return true;
-    }
-    return switch (use(plan, index)) {
-      case ASSIGNED, COMPARED -> false;
-      case ARGUMENT ->
-          (isMoment(type) && isMoment(inferred))
-              || (isInteger(inferred) && type.isNumeric() && !isInteger(type));
-      case OPERAND, FACTOR ->
-          type.kind() != inferred.kind()
-              && (type.isNumeric() ? inferred.isNumeric() : isMoment(type) && isMoment(inferred));
-    };
+    return !Casts.isText(type)
+        && !inferred.equals(type)
+        && ((inferred.isCharacter() && !type.isCharacter())
+            || OwnTypes.replaces(type, inferred, use(plan, index)));
   }
 
-  private static boolean isInteger(DataType type) {
-    return type.isNumeric() && type.kind() != TypeKind.DECIMAL && type.layout() == Layout.LONG;
+  /** The types of those values that are not converted to the inferred types. */
+  private Map<Integer, DataType> ownTypes(
+      PreparedPlan plan, List<? extends @Nullable Object> values) {
+    Map<Integer, DataType> types = new HashMap<>();
+    for (int i = 0; i < values.size(); i++) {
+      Object value = values.get(i);
+      DataType inferred = plan.parameters().get(i);
+      boolean adapts =
+          JavaValueTypes.isOf(value, inferred)
+              || (value instanceof BigInteger && Casts.isInteger(inferred));
+      if (!adapts
+          && !declared.containsKey(i)
+          && OwnTypes.of(value) instanceof DataType own
+          && OwnTypes.replaces(own, inferred, use(plan, i))) {
+        types.put(i, own);
+      }
+    }
+    return types;
   }
 
-  private static boolean isMoment(DataType type) {
-    return switch (type.kind()) {
-      case DATE, TIMESTAMP, TIMESTAMP_TZ -> true;
-      default -> false;
-    };
+  @SuppressWarnings("ReferenceEquality")
+  private PreparedPlan withOwnTypes(PreparedPlan plan, Map<Integer, DataType> types) {
+    if (types.isEmpty()) {
+      return plan;
+    }
+    if (variantsOf != plan || variants.size() > KEPT_VARIANTS) {
+      variants.clear();
+      variantsOf = plan;
+    }
+    PreparedPlan known = variants.get(types);
+    PreparedPlan typed =
+        known == null
+            ? withAcceptedCasts(plan, types)
+            : session.planWithCasts(plan, known.casts(), known);
+    if (typed != known) {
+      variants.put(types, typed);
+    }
+    return typed;
+  }
+
+  /**
+   * Casts as many parameters as the statement accepts, by halving a set that it refuses. The others
+   * keep the inferred types, as does an integer that is bound as a condition.
+   */
+  private PreparedPlan withAcceptedCasts(PreparedPlan plan, Map<Integer, DataType> types) {
+    try {
+      return withCasts(plan, types);
+    } catch (DatabaseException refused) {
+      if (refused.state() == SqlState.QUERY_CANCELED
+          || refused.state() == SqlState.STATEMENT_TOO_COMPLEX) {
+        throw refused;
+      }
+      if (types.size() == 1) {
+        return plan;
+      }
+      TreeMap<Integer, DataType> sorted = new TreeMap<>(types);
+      int middle = (sorted.firstKey() + sorted.lastKey() + 1) / 2;
+      return withAcceptedCasts(
+          withAcceptedCasts(plan, sorted.headMap(middle)), sorted.tailMap(middle));
+    }
+  }
+
+  /** A string stays text if it is no value of the type that other values have given its place. */
+  private Map<Integer, DataType> remainingTexts(
+      PreparedPlan inferred, PreparedPlan typed, List<? extends @Nullable Object> values) {
+    Map<Integer, DataType> texts = new HashMap<>();
+    for (int i = 0; i < values.size(); i++) {
+      DataType type = typed.parameters().get(i);
+      if (values.get(i) instanceof String text
+          && Casts.isText(inferred.parameters().get(i))
+          && !Casts.isText(type)) {
+        try {
+          var unused = session.values().fromText(text, type);
+        } catch (DatabaseException invalid) {
+          texts.put(i, DataType.VARCHAR);
+        }
+      }
+    }
+    return texts;
   }
 
   /** The plan for some values. A wrong number of them is left for the execution to refuse. */
@@ -126,6 +190,14 @@ final class ParameterBinder {
     if (values.size() != types.size() || areOf(values, types)) {
       return new Bound(plan, values);
     }
+    Map<Integer, DataType> own = ownTypes(plan, values);
+    PreparedPlan typed = withOwnTypes(plan, own);
+    Map<Integer, DataType> texts = own.isEmpty() ? Map.of() : remainingTexts(plan, typed, values);
+    return withoutLoss(texts.isEmpty() ? typed : withCasts(typed, texts), values);
+  }
+
+  private Bound withoutLoss(PreparedPlan plan, List<? extends @Nullable Object> values) {
+    List<DataType> types = plan.parameters();
     List<@Nullable Object> read = new ArrayList<>(values);
     Map<Integer, DataType> casts = new HashMap<>();
     for (int i = 0; i < types.size(); i++) {
@@ -227,7 +299,7 @@ final class ParameterBinder {
     if (one.component() != null && other.component() != null) {
       return isAlike(one.component(), other.component());
     }
-    return one.isNumeric() ? other.isNumeric() : isMoment(one) && isMoment(other);
+    return one.isNumeric() ? other.isNumeric() : Casts.isMoment(one) && Casts.isMoment(other);
   }
 
   private static DataType element(DataType type) {

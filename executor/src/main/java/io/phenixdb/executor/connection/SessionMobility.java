@@ -21,9 +21,12 @@ public final class SessionMobility {
   /** The plan of a statement and the catalog that it was made for. */
   public record Planned(PlannedStatement statement, Catalog catalog) {}
 
-  /** The plan of a statement of an {@link EmbeddedSession}; null if the statement is closed. */
+  /**
+   * The plan of a statement of an {@link EmbeddedSession}; null if the statement is closed or
+   * deferred.
+   */
   public static @Nullable Planned planned(PreparedStatement statement) {
-    PreparedPlan plan = ((EmbeddedStatement) statement).openPlan();
+    PreparedPlan plan = statement instanceof EmbeddedStatement own ? own.openPlan() : null;
     return plan == null ? null : new Planned(plan.planned(), plan.catalog());
   }
 }

@@ -50,7 +50,9 @@ final class JavaParameters {
 
   Object convert(Object value, DataType type) {
     // The commonest cases first: they are on the path of every point lookup.
-    if (value instanceof Integer || value instanceof Long) {
+    if (value instanceof Integer
+        || value instanceof Long
+        || (value instanceof BigInteger integer && integer.bitLength() < Long.SIZE)) {
       return ofInteger(((Number) value).longValue(), type);
     }
     if (value instanceof String text) {

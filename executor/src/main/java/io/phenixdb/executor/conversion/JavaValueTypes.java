@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The types that Java values have by themselves, and whether the type that a statement infers for a
- * parameter may stand in for them. Stateless.
+ * Whether the type of a parameter holds a Java value without a loss, and which type does.
+ * Stateless.
  */
 public final class JavaValueTypes {
   /** Decimals get one of few precisions, so that values of one scale share a plan. */
@@ -41,7 +41,7 @@ public final class JavaValueTypes {
           case BIGINT -> value instanceof Long || value instanceof Integer;
           case INTEGER -> value instanceof Integer;
           case DOUBLE -> value instanceof Double;
-          case VARCHAR -> type.precision() == DataType.UNBOUNDED;
+          case VARCHAR -> value instanceof String && type.precision() == DataType.UNBOUNDED;
           case BOOLEAN, UUID, JSON, ENUM, VECTOR -> true;
           default -> false;
         };
@@ -117,14 +117,17 @@ public final class JavaValueTypes {
           };
       return kept ? null : own;
     }
-    boolean whole = !(value instanceof BigDecimal || value instanceof BigInteger);
+    boolean whole = !(value instanceof BigDecimal);
     BigDecimal exact = exact(value);
     if (inferred.layout() == Layout.DOUBLE) {
       // The type of ABS(?) and its like is a guess, which must not cost digits.
-      boolean rounded = operand && exact.precision() > 15;
+      boolean rounded =
+          inferred.kind() == TypeKind.REAL
+              ? exact.doubleValue() != exact.floatValue()
+              : operand && exact.precision() > 15;
       return rounded ? typeOf(value, exact) : null;
     }
-    // Remote clients send every integer as a Long, so the class alone widens nothing but a product.
+    // An integer without a declared width widens nothing but a product.
     boolean sameArithmetic =
         whole
             && inferred.kind() != TypeKind.DECIMAL
@@ -141,11 +144,17 @@ public final class JavaValueTypes {
     };
   }
 
+  /** The type of an integer or a decimal. */
+  static DataType ofExact(Number value) {
+    return typeOf(value, exact(value));
+  }
+
   private static DataType typeOf(Number value, BigDecimal exact) {
     return switch (value) {
       case Byte _, Short _ -> DataType.SMALLINT;
       case Integer _ -> DataType.INTEGER;
       case Long _ -> DataType.BIGINT;
+      case BigInteger integer when integer.bitLength() < Long.SIZE -> DataType.BIGINT;
       default ->
           wholeDigits(exact) + Math.max(0, exact.scale()) > DataType.MAX_DECIMAL_PRECISION
               ? DataType.NUMERIC

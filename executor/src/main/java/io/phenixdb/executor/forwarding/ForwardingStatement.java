@@ -218,6 +218,11 @@ final class ForwardingStatement implements PreparedStatement {
   }
 
   @Override
+  public List<ResultColumn> columns(List<? extends @Nullable Object> parameters) {
+    return local == null || described != null ? columns() : local.columns(parameters);
+  }
+
+  @Override
   public boolean returnsRows() {
     return description().returnsRows() || !columns().isEmpty();
   }

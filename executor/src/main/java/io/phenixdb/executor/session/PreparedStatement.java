@@ -21,6 +21,12 @@ public interface PreparedStatement extends AutoCloseable {
   /** Columns of the result set; empty when the statement returns none. */
   List<ResultColumn> columns();
 
+  /** The columns of an execution with some values, whose types may decide those of the result. */
+  default List<ResultColumn> columns(
+      List<? extends @org.jspecify.annotations.Nullable Object> parameters) {
+    return columns();
+  }
+
   /**
    * Whether execution yields a result set (a query, RETURNING, SHOW, EXPLAIN) rather than a count.
    */
@@ -45,7 +51,7 @@ public interface PreparedStatement extends AutoCloseable {
    * @param parameters one value a parameter: null; or a Boolean, Number, BigDecimal, String,
    *     byte[], float[], double[], UUID, Object[] or java.time value (java.sql values too),
    *     converted to the parameter's type where it is assigned (22P02 or 22003 when it does not
-   *     fit), else it keeps its value; 42P02 when their number is wrong
+   *     fit), else it keeps its value and its type; 42P02 when their number is wrong
    * @param maxRows most rows wanted, 0 for all
    * @param timeoutMillis longest run time, 0 for the session's statement_timeout; 57014 when it is
    *     over

@@ -51,6 +51,7 @@ public final class RemoteMeta extends FrameMeta {
   private volatile int running;
   private volatile boolean closed;
   private volatile boolean lost;
+  private volatile boolean sizedIntegers;
   private final AtomicInteger nextStatement = new AtomicInteger(FIRST_TEXT_STATEMENT);
   private final Map<Integer, ResultColumns> preparedColumns = new ConcurrentHashMap<>();
   private final Map<Integer, Boolean> openOnServer = new ConcurrentHashMap<>();
@@ -197,8 +198,12 @@ public final class RemoteMeta extends FrameMeta {
     connectionId = connection.id;
     WireOutput request = FrameProtocol.request(Operation.OPEN, connection.id);
     SettingsCodec.writeProperties(request, sent);
-    request.putByte(ValueKind.values().length);
-    tell(request);
+    request.putByte(ValueKind.values().length).putByte(FrameProtocol.SIZED_INTEGERS);
+    try {
+      sizedIntegers = FrameProtocol.hasSizedIntegers(call(request));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** A server that cannot be reached ends the connection by itself: that is no failure. */
@@ -306,7 +311,7 @@ public final class RemoteMeta extends FrameMeta {
     WireOutput request =
         FrameProtocol.request(Operation.EXECUTE, statement.connectionId).putInt(statement.id);
     FrameProtocol.write(request, options);
-    ParameterCodec.writeAll(request, values);
+    ParameterCodec.writeAll(request, values, sizedIntegers);
     return execution(statement, run(statement, request), options);
   }
 
@@ -400,7 +405,7 @@ public final class RemoteMeta extends FrameMeta {
             .putInt(statement.id)
             .putInt(values.size());
     for (List<? extends @Nullable Object> list : values) {
-      ParameterCodec.writeAll(request, list);
+      ParameterCodec.writeAll(request, list, sizedIntegers);
     }
     return counts(run(statement, request));
   }

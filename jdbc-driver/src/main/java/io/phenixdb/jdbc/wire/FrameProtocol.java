@@ -46,6 +46,9 @@ public final class FrameProtocol {
   /** Flag of an execution: the rows are generated keys. */
   public static final int ROWS_ARE_KEYS = 4;
 
+  /** Flag at the end of OPEN and of its answer: integer parameters can keep their widths. */
+  public static final int SIZED_INTEGERS = 1;
+
   /** What a request asks for. The order is part of the format. */
   public enum Operation {
     /**
@@ -194,5 +197,10 @@ public final class FrameProtocol {
     }
     throw new BatchUpdateException(
         message, failure.getSQLState(), 0, input.getLongs(counts), failure);
+  }
+
+  /** Reads the flags at the end of OPEN or of its answer, which earlier releases do not send. */
+  public static boolean hasSizedIntegers(WireInput input) throws SQLException {
+    return input.remaining() > 0 && (input.getByte() & SIZED_INTEGERS) != 0;
   }
 }

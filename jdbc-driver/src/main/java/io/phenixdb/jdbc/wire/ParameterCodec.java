@@ -39,16 +39,29 @@ public final class ParameterCodec {
   private static final int UUID_VALUE = 14;
   private static final int VECTOR = 15;
   private static final int ARRAY = 16;
+  private static final int INTEGER = 17;
+  private static final int SHORT = 18;
   private static final int MAX_DEPTH = 16;
 
   private ParameterCodec() {}
 
-  /** A list of values. */
+  /** A list of values for a server of any release, with all integers as {@code Long}. */
   public static void writeAll(WireOutput output, List<? extends @Nullable Object> values)
+      throws SQLException {
+    writeAll(output, values, false);
+  }
+
+  /**
+   * A list of values.
+   *
+   * @param sized whether the server has announced {@link FrameProtocol#SIZED_INTEGERS}
+   */
+  public static void writeAll(
+      WireOutput output, List<? extends @Nullable Object> values, boolean sized)
       throws SQLException {
     output.putInt(values.size());
     for (Object value : values) {
-      write(output, value);
+      write(output, value, sized);
     }
   }
 
@@ -62,11 +75,16 @@ public final class ParameterCodec {
     return values;
   }
 
-  private static void write(WireOutput output, @Nullable Object value) throws SQLException {
+  private static void write(WireOutput output, @Nullable Object value, boolean sized)
+      throws SQLException {
     if (value == null) {
       output.putByte(NULL);
     } else if (value instanceof Boolean bool) {
       output.putByte(BOOLEAN).putBoolean(bool);
+    } else if (sized && value instanceof Integer number) {
+      output.putByte(INTEGER).putInt(number);
+    } else if (sized && (value instanceof Short || value instanceof Byte)) {
+      output.putByte(SHORT).putInt(((Number) value).intValue());
     } else if (value instanceof Long
         || value instanceof Integer
         || value instanceof Short
@@ -95,7 +113,7 @@ public final class ParameterCodec {
     } else if (value instanceof Object[] array) {
       output.putByte(ARRAY).putInt(array.length);
       for (Object element : array) {
-        write(output, element);
+        write(output, element, sized);
       }
     } else {
       writeTime(output, value);
@@ -137,6 +155,8 @@ public final class ParameterCodec {
       return switch (tag) {
         case NULL -> null;
         case BOOLEAN -> input.getBoolean();
+        case SHORT -> (short) input.getInt();
+        case INTEGER -> input.getInt();
         case LONG -> input.getLong();
         case FLOAT -> Float.intBitsToFloat(input.getInt());
         case DOUBLE -> input.getDouble();

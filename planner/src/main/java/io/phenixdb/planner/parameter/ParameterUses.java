@@ -11,10 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,8 @@ public final class ParameterUses {
 
   private void visit(@Nullable SqlNode node, ParameterUse use) {
     switch (node) {
-      case SqlDynamicParam parameter -> uses.put(parameter.getIndex(), use);
+      case SqlDynamicParam parameter ->
+          uses.merge(parameter.getIndex(), use, (first, next) -> first.isOperand() ? first : next);
       case SqlNodeList list -> list.forEach(element -> visit(element, use));
       case InsertStatement insert -> {
         visitRows(insert.getSource());
@@ -61,6 +64,7 @@ public final class ParameterUses {
       case SqlCase choice -> {
         visit(choice.getValueOperand(), ParameterUse.COMPARED);
         visit(choice.getWhenOperands(), ParameterUse.COMPARED);
+        visitUntypedPairs(choice.getValueOperand(), choice.getWhenOperands());
         visit(choice.getThenOperands(), ParameterUse.OPERAND);
         visit(choice.getElseOperand(), ParameterUse.OPERAND);
       }
@@ -69,9 +73,42 @@ public final class ParameterUses {
         for (int i = 0; i < operands.size(); i++) {
           visit(operands.get(i), use(call, i, use));
         }
+        if (isComparison(call.getKind())) {
+          operands.stream().skip(1).forEach(other -> visitUntypedPairs(operands.getFirst(), other));
+        }
       }
       case null, default -> {}
     }
+  }
+
+  /** Where neither side of a comparison has a type, the values decide how they are compared. */
+  private void visitUntypedPairs(@Nullable SqlNode left, @Nullable SqlNode right) {
+    if (right instanceof SqlNodeList list) {
+      list.forEach(element -> visitUntypedPairs(left, element));
+    } else if (left instanceof SqlCall first
+        && first.getKind() == SqlKind.ROW
+        && right instanceof SqlCall second
+        && second.getKind() == SqlKind.ROW) {
+      for (int i = 0; i < Math.min(first.operandCount(), second.operandCount()); i++) {
+        visitUntypedPairs(first.operand(i), second.operand(i));
+      }
+    } else if (isUntyped(left) && isUntyped(right)) {
+      visit(left, ParameterUse.OPERAND);
+      visit(right, ParameterUse.OPERAND);
+    }
+  }
+
+  private static boolean isUntyped(@Nullable SqlNode node) {
+    return node instanceof SqlDynamicParam
+        || node instanceof SqlCharStringLiteral
+        || SqlUtil.isNullLiteral(node, false);
+  }
+
+  private static boolean isComparison(SqlKind kind) {
+    return switch (kind) {
+      case IN, NOT_IN, BETWEEN, SOME, ALL -> true;
+      default -> SqlKind.BINARY_COMPARISON.contains(kind);
+    };
   }
 
   private void visitOperands(SqlCall call, ParameterUse use) {
@@ -96,12 +133,13 @@ public final class ParameterUses {
       return ParameterUse.ASSIGNED;
     }
     SqlKind kind = call.getKind();
-    if (SqlKind.BINARY_COMPARISON.contains(kind)) {
+    if (isComparison(kind)) {
       return ParameterUse.COMPARED;
     }
     return switch (kind) {
-      case IN, NOT_IN, BETWEEN, SOME, ALL, LIKE -> ParameterUse.COMPARED;
-      case ROW, AS, ARRAY_VALUE_CONSTRUCTOR -> outer;
+      case LIKE, IS_NULL, IS_NOT_NULL -> ParameterUse.COMPARED;
+      case ROW, AS -> outer;
+      case ARRAY_VALUE_CONSTRUCTOR -> ParameterUse.OPERAND;
       case ORDER_BY, WINDOW, PRECEDING, FOLLOWING -> ParameterUse.ASSIGNED;
       case TIMES -> ParameterUse.FACTOR;
       case PLUS, MINUS, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->

@@ -1,5 +1,6 @@
 package io.phenixdb.server.rest;
 
+import io.phenixdb.executor.connection.DeferredStatement;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
@@ -64,7 +65,8 @@ public final class SqlEndpoint extends AbstractHandler {
       SqlRequest wanted = SqlRequest.read(request);
       try (Session session = client.connect();
           PreparedStatement statement =
-              session.prepare(wanted.sql(), Preparation.once(timeoutMillis.getAsLong()));
+              DeferredStatement.prepare(
+                  session, wanted.sql(), Preparation.once(timeoutMillis.getAsLong()));
           Result result = statement.execute(wanted.parameters(), 0, timeoutMillis.getAsLong())) {
         if (columns == null) {
           new RowStream(format, result, session, response).send();

@@ -66,7 +66,7 @@ record SqlRequest(String sql, List<@Nullable Object> parameters) {
       case STRING -> value.textValue();
       case NUMBER ->
           value.isIntegralNumber() && value.canConvertToLong()
-              ? Long.valueOf(value.longValue())
+              ? value.bigIntegerValue()
               : value.decimalValue();
       // A vector and an array have the same text; an object is JSON.
       default -> value.toString();

@@ -168,4 +168,13 @@ class SqlOverHttpTest {
         "[{\"next\":42}]",
         mapper.readTree(post("application/sql", text).body()).path("rows").toString());
   }
+
+  @Test
+  void numbersKeepTheirTypes() throws Exception {
+    String request =
+        "{\"sql\": \"SELECT least(?, ?) AS a, ? / ? AS b\", \"parameters\": [20, 100, 7, 2]}";
+    assertEquals(
+        "[{\"a\":20,\"b\":3}]",
+        mapper.readTree(post("application/json", request).body()).path("rows").toString());
+  }
 }

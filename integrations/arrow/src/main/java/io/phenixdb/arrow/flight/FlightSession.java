@@ -2,6 +2,7 @@ package io.phenixdb.arrow.flight;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.phenixdb.executor.connection.DeferredStatement;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Preparation;
@@ -244,8 +245,10 @@ final class FlightSession implements AutoCloseable {
       prepared.put(
           handle,
           new Prepared(
-              engine.prepare(
-                  sql, Preparation.repeated(GeneratedKeys.NONE, limits().statementMillis())),
+              DeferredStatement.prepare(
+                  engine,
+                  sql,
+                  Preparation.repeated(GeneratedKeys.NONE, limits().statementMillis())),
               NO_PARAMETERS));
       return handle;
     });

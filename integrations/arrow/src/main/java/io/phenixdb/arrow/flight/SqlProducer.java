@@ -113,7 +113,7 @@ final class SqlProducer extends SessionActions {
     FlightSession session = CallInterceptor.session();
     PreparedStatement statement = prepared.statement();
     return session.call(_ -> {
-      Schema schema = schema(statement);
+      Schema schema = schema(prepared);
       FlightSession.Prepared pending = prepared;
       if (!statement.returnsRows()) {
         try (PreparedStatement _ = ownsStatement ? statement : null) {
@@ -128,6 +128,15 @@ final class SqlProducer extends SessionActions {
           Any.pack(TicketStatementQuery.newBuilder().setStatementHandle(handle).build())
               .toByteArray());
     });
+  }
+
+  /** The bound values take part in typing the result. */
+  private static Schema schema(FlightSession.Prepared prepared) {
+    if (prepared.parameters().isEmpty()) {
+      return schema(prepared.statement());
+    }
+    prepared.statement().refresh();
+    return ArrowTypes.schema(prepared.statement().columns(prepared.parameters().getFirst()));
   }
 
   private static Schema schema(PreparedStatement statement) {
@@ -159,9 +168,8 @@ final class SqlProducer extends SessionActions {
   public SchemaResult getSchemaPreparedStatement(
       CommandPreparedStatementQuery command, CallContext context, FlightDescriptor descriptor) {
     FlightSession session = CallInterceptor.session();
-    return session.call(_ ->
-        new SchemaResult(
-            schema(session.prepared(command.getPreparedStatementHandle()).statement())));
+    return session.call(
+        _ -> new SchemaResult(schema(session.prepared(command.getPreparedStatementHandle()))));
   }
 
   @Override

@@ -129,7 +129,15 @@ public enum WireType {
       return element.plain == null ? null : DataType.array(element.plain);
     }
     WireType known = of(oid);
-    return known == null ? null : known.plain;
+    if (known != null) {
+      return known.plain;
+    }
+    PostgresType other = PostgresType.of(oid);
+    return other != null
+            && other.columnType().extension() != null
+            && other.columnType().row() == null
+        ? other.columnType()
+        : null;
   }
 
   int oid() {
