@@ -79,11 +79,14 @@ public record RowTable(
               .mapToObj(field -> new ColumnBuilder(columns.get(field).type(), 1))
               .toArray(ColumnBuilder[]::new);
       int count = 0;
-      while (count < Batch.TARGET_ROWS && current.next()) {
+      for (long bytes = 0;
+          count < Batch.TARGET_ROWS && bytes < Batch.TARGET_BYTES && current.next();
+          count++) {
+        bytes = 0;
         for (int i = 0; i < fields.length; i++) {
           current.append(fields[i], builders[i]);
+          bytes += builders[i].sizeBytes();
         }
-        count++;
       }
       return count == 0
           ? null

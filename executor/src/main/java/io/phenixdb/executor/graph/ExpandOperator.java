@@ -125,11 +125,13 @@ public final class ExpandOperator implements Operator {
     private @Nullable Batch edges(Batch current) {
       int count = Math.min(Batch.TARGET_ROWS, expansion.count() - next);
       long[] rowIds = new long[count];
+      System.arraycopy(expansion.edgeRows(), next, rowIds, 0, count);
+      count = table.batchRows(rowIds, count, columns, statistics);
       int first = rows[expansion.origins()[next]];
       int last = first;
       int[] lefts = new int[count];
       for (int i = 0; i < count; i++) {
-        rowIds[i] = expansion.edgeRows()[next + i];
+
         last = rows[expansion.origins()[next + i]];
         lefts[i] = last - first;
       }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.index;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.scan.TierFilter;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -10,6 +11,7 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the rows that an index proposes, and keeps those that pass the scan's filter. */
@@ -20,7 +22,7 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
    *
    * @param covered a column of these rows that is known already, or null
    */
-  Batch fetch(
+  BatchCursor fetch(
       TableReader table,
       long[] rowIds,
       int count,
@@ -29,12 +31,17 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
     context.checkCancelled();
     int kept = TierFilter.keep(table, plan.scan().tiers(), rowIds, count);
     ScanStatistics statistics = context.statistics(plan);
-    Batch rows =
-        covered == null || kept < count
-            ? table.fetch(rowIds, kept, columns, statistics)
-            : covered.insertInto(
-                table.fetch(rowIds, kept, covered.removeFrom(columns), statistics));
-    return filter == null || kept == 0 ? rows : Selection.of(rows, filter, context);
+    List<long[]> batches = table.batches(rowIds, kept, columns, statistics);
+    return Cursors.mapping(
+        batches,
+        some -> {
+          Batch rows =
+              covered == null || some.length < count
+                  ? table.fetch(some, some.length, columns, statistics)
+                  : covered.insertInto(
+                      table.fetch(some, count, covered.removeFrom(columns), statistics));
+          return filter == null || rows.size() == 0 ? rows : Selection.of(rows, filter, context);
+        });
   }
 
   /** All passing rows. Each batch is read in the order of the table. */
@@ -42,24 +49,24 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
       TableReader table, Candidates.RowIds source, long count, ExecutionContext context) {
     return new BatchCursor() {
       private long[] rowIds = new long[Math.clamp(count + 1, 16, Batch.TARGET_ROWS)];
+      private BatchCursor fetched = Cursors.empty();
 
       @Override
       public @Nullable Batch next() {
-        for (int read; (read = source.next(rowIds, rowIds.length)) > 0; ) {
+        Batch rows = fetched.next();
+        for (int read; rows == null && (read = source.next(rowIds, rowIds.length)) > 0; ) {
           CoveredColumn covered = source.covered(columns);
           covered = covered == null ? null : covered.sortByRowId(rowIds);
           if (covered == null) {
             sortAsScanned(rowIds, read);
           }
-          Batch rows = fetch(table, rowIds, read, covered, context);
+          fetched = fetch(table, rowIds, read, covered, context);
+          rows = fetched.next();
           if (read == rowIds.length) { // The transaction's own rows were not counted.
             rowIds = new long[Batch.TARGET_ROWS];
           }
-          if (rows.size() > 0) {
-            return rows;
-          }
         }
-        return null;
+        return rows;
       }
 
       @Override

@@ -130,6 +130,9 @@ public final class OrderedScanOperator implements Operator {
 
     private int limitRow;
 
+    /** The rows of the last step that were not returned yet. */
+    private BatchCursor pending = Cursors.empty();
+
     Walk(ExecutionContext context, long wanted) {
       this.context = context;
       this.table = context.transaction().read(plan.scan().table());
@@ -165,19 +168,21 @@ public final class OrderedScanOperator implements Operator {
 
     @Override
     public @Nullable Batch next() {
-      for (IndexCursor walk = cursor; walk != null; walk = cursor) {
+      Batch rows = pending.next();
+      while (rows == null && cursor instanceof IndexCursor walk) {
         if (isTooCostly()) {
           cursor = null;
           rest = rest();
-          break;
-        }
-        Batch rows = step(walk);
-        if (rows != null && rows.size() > 0) {
-          returned.add((LongColumn) rows.column(outputColumns.length));
-          return rows.project(outputColumns);
+        } else {
+          pending = step(walk);
+          rows = pending.next();
         }
       }
-      Batch rows = rest == null ? null : rest.next();
+      if (rows != null) {
+        count(rows);
+      } else if (rest != null) {
+        rows = rest.next();
+      }
       return rows == null ? null : rows.project(outputColumns);
     }
 
@@ -190,24 +195,28 @@ public final class OrderedScanOperator implements Operator {
       return expected > Math.max(FEW_ROWS, alternative().cost()) && isLong();
     }
 
-    private @Nullable Batch step(IndexCursor walk) {
+    private BatchCursor step(IndexCursor walk) {
       long[] rowIds = new long[batchRows];
       int count = walk.next(rowIds, batchRows);
       cursor = count < batchRows ? null : walk;
       examined += count;
       batchRows = Math.min(Batch.TARGET_ROWS, Math.max(2 * batchRows, FIRST_BATCH_ROWS));
       if (count == 0) {
-        return null;
+        return Cursors.empty();
       }
       FetchedRows fetched = unordered.rows();
       CoveredColumn covered =
           CoveredColumn.of(walk, order.access().index(), table.table(), fetched.columns());
-      Batch rows = fetched.fetch(table, rowIds, count, covered, context);
-      if (order.withTies() && rows.size() > 0 && passed + rows.size() >= wanted) {
+      return fetched.fetch(table, rowIds, count, covered, context);
+    }
+
+    /** Notes that the walk returns some rows. */
+    private void count(Batch rows) {
+      if (order.withTies() && passed + rows.size() >= wanted) {
         endAfterTies(rows);
       }
       passed += rows.size();
-      return rows;
+      returned.add((LongColumn) rows.column(outputColumns.length));
     }
 
     /** Ends the walk when a batch reaches beyond the rows that tie with the last wanted one. */

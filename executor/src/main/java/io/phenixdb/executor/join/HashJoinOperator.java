@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.hash.KeyRange;
 import io.phenixdb.executor.join.CandidateIndex.Factory;
+import io.phenixdb.executor.operator.BoundedBatches;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.JoinFilter;
 import io.phenixdb.executor.operator.Morsels;
@@ -48,7 +49,7 @@ public record HashJoinOperator(
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    return new JoinRun(this, context).open();
+    return new BoundedBatches(new JoinRun(this, context).open());
   }
 
   @Override
@@ -58,7 +59,8 @@ public record HashJoinOperator(
 
   @Override
   public @Nullable Morsels split(ExecutionContext context, int most) {
-    return splits(context) ? new JoinRun(this, context).split(most) : null;
+    Morsels rows = splits(context) ? new JoinRun(this, context).split(most) : null;
+    return rows == null ? null : Morsels.through(rows, (cursor, _) -> new BoundedBatches(cursor));
   }
 
   @Override

@@ -1,18 +1,18 @@
 package io.phenixdb.executor.join;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.BoundedBatches;
+import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.Morsels;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.scan.TierFilter;
-import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.LookupIndex;
-import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import java.util.Arrays;
 import java.util.List;
@@ -65,7 +65,8 @@ public final class KeyLookupJoinOperator implements Operator {
     private final BatchCursor cursor;
     private final ExecutionContext context;
     private final TableReader reader;
-    private final ScanStatistics statistics;
+    private final FetchJoin fetch;
+    private BatchCursor joined = Cursors.empty();
     private @Nullable Batch batch;
     private ColumnVector[] keys = {};
     private int row;
@@ -74,12 +75,16 @@ public final class KeyLookupJoinOperator implements Operator {
       this.cursor = cursor;
       this.context = context;
       this.reader = reader;
-      this.statistics = context.statistics(plan);
+      this.fetch =
+          new FetchJoin(plan.kind(), reader, columns, condition, context.statistics(plan), context);
     }
 
     @Override
     public @Nullable Batch next() {
       while (true) {
+        if (joined.next() instanceof Batch rows) {
+          return rows;
+        }
         Batch current = batch;
         if (current == null || row >= current.size()) {
           current = cursor.next();
@@ -92,14 +97,12 @@ public final class KeyLookupJoinOperator implements Operator {
         }
         context.checkCancelled();
         LookupIndex index = plan.index();
-        Batch result = index == null ? byKey(current) : byIndex(index, current);
-        if (result != null) {
-          return result;
-        }
+        // Only an index repeats the left rows.
+        joined = index == null ? byKey(current) : new BoundedBatches(byIndex(index, current));
       }
     }
 
-    private @Nullable Batch byKey(Batch current) {
+    private BatchCursor byKey(Batch current) {
       int size = current.size();
       row = size;
       long[] rowIds = new long[size];
@@ -114,11 +117,11 @@ public final class KeyLookupJoinOperator implements Operator {
           rowIds[count++] = rowIds[i];
         }
       }
-      return join(current, lefts, rowIds, count);
+      return fetch.join(current, lefts, rowIds, count);
     }
 
     /** Takes input rows until there are enough candidates for a batch. */
-    private @Nullable Batch byIndex(LookupIndex index, Batch current) {
+    private BatchCursor byIndex(LookupIndex index, Batch current) {
       int from = row;
       int[] lefts = new int[64];
       long[] rowIds = new long[64];
@@ -142,7 +145,7 @@ public final class KeyLookupJoinOperator implements Operator {
           from == 0 && row == current.size()
               ? current
               : LimitOperator.range(current, from, row - from);
-      return join(slice, lefts, rowIds, count);
+      return fetch.join(slice, lefts, rowIds, count);
     }
 
     private int keepTiers(long[] rowIds, int start, int length) {
@@ -162,14 +165,6 @@ public final class KeyLookupJoinOperator implements Operator {
         }
       }
       return false;
-    }
-
-    private @Nullable Batch join(Batch left, int[] lefts, long[] rowIds, int count) {
-      if (count == 0 && plan.kind() != JoinKind.LEFT && plan.kind() != JoinKind.ANTI) {
-        return null;
-      }
-      Batch right = reader.fetch(rowIds, count, columns, statistics);
-      return JoinedRows.join(plan.kind(), left, lefts, right, condition, context);
     }
 
     @Override

@@ -28,6 +28,7 @@ final class DataFileWriter {
 
   private final TableReader reader;
   private final List<MirrorColumn> columns;
+  private final int[] ordinals;
   private final StateFolder folder;
   private final Runnable stillWanted;
   private final ScanStatistics statistics = new ScanStatistics();
@@ -41,6 +42,7 @@ final class DataFileWriter {
       TableReader reader, List<MirrorColumn> columns, StateFolder folder, Runnable stillWanted) {
     this.reader = reader;
     this.columns = columns;
+    this.ordinals = columns.stream().mapToInt(MirrorColumn::ordinal).toArray();
     this.folder = folder;
     this.stillWanted = stillWanted;
   }
@@ -78,7 +80,9 @@ final class DataFileWriter {
               columns.stream().mapToInt(each -> each.field().id()).toArray());
       while (rest.hasNext() && out.sizeBytes() < FilePlan.FULL_BYTES) {
         stillWanted.run();
-        parquet.write(next(rest, written));
+        for (long[] rowIds : next(rest, written)) {
+          parquet.write(read(rowIds));
+        }
       }
       parquet.finish();
       var unused = out.finish();
@@ -102,20 +106,23 @@ final class DataFileWriter {
         .toList();
   }
 
-  private Batch next(LongIterator rest, Roaring64Bitmap written) {
+  private List<long[]> next(LongIterator rest, Roaring64Bitmap written) {
     long[] rowIds = new long[BATCH_ROWS];
     int count = 0;
     while (count < rowIds.length && rest.hasNext()) {
       rowIds[count++] = rest.next();
       written.addLong(rowIds[count - 1]);
     }
-    int[] ordinals = columns.stream().mapToInt(MirrorColumn::ordinal).toArray();
-    Batch read = reader.peek(rowIds, count, ordinals, statistics);
+    return reader.batches(rowIds, count, ordinals, statistics);
+  }
+
+  private Batch read(long[] rowIds) {
+    Batch read = reader.peek(rowIds, rowIds.length, ordinals, statistics);
     ColumnVector[] shown = new ColumnVector[ordinals.length];
     for (int i = 0; i < shown.length; i++) {
       shown[i] = columns.get(i).shown(read.column(i));
     }
-    return Batch.of(count, shown);
+    return Batch.of(rowIds.length, shown);
   }
 
   /** Lets a writer of streams write an image. */

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.hash.KeyIndex;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.Columns;
@@ -21,6 +22,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One run of INSERT ... ON CONFLICT. A proposed row conflicts with a row that the transaction sees
@@ -164,6 +166,10 @@ final class ConflictRun {
     }
     int size = rows.size();
     long[] existing = lookup(rule.key(), rows);
+    if (size > 1 && !fitInBatch(existing)) {
+      return upsert(LimitOperator.range(rows, 0, size / 2), update)
+          + upsert(LimitOperator.range(rows, size / 2, size - size / 2), update);
+    }
     boolean[] repeated = repeated(rule.key(), rows, new boolean[size]);
     int[] inserts = new int[size];
     int[] updates = new int[size];
@@ -192,6 +198,12 @@ final class ConflictRun {
     }
     returnInOrder(fresh, inserts, insertCount, changed, updates);
     return insertCount + (long) changed.size();
+  }
+
+  private boolean fitInBatch(long[] existing) {
+    long[] rowIds = Arrays.stream(existing).filter(id -> id != TableReader.NO_ROW).toArray();
+    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
+    return reader.batchRows(rowIds, rowIds.length, ordinals, new ScanStatistics()) == rowIds.length;
   }
 
   /** Updates existing rows; {@code positions} is cut to those that WHERE let through. */

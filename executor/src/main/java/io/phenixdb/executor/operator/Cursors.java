@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Cursors over batches that are there already, and reading cursors to their end. */
@@ -35,22 +36,7 @@ public final class Cursors {
 
   /** A cursor over batches; empty ones are left out. */
   public static BatchCursor of(List<Batch> batches) {
-    Iterator<Batch> iterator = batches.iterator();
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        while (iterator.hasNext()) {
-          Batch batch = iterator.next();
-          if (batch.size() > 0) {
-            return batch;
-          }
-        }
-        return null;
-      }
-
-      @Override
-      public void close() {}
-    };
+    return mapping(batches, Function.identity());
   }
 
   /**
@@ -123,6 +109,26 @@ public final class Cursors {
           release.run();
         }
       }
+    };
+  }
+
+  /** A cursor that makes a batch of each element when it is reached. Empty ones are left out. */
+  public static <T> BatchCursor mapping(List<T> elements, Function<T, Batch> toBatch) {
+    Iterator<T> iterator = elements.iterator();
+    return new BatchCursor() {
+      @Override
+      public @Nullable Batch next() {
+        while (iterator.hasNext()) {
+          Batch batch = toBatch.apply(iterator.next());
+          if (batch.size() > 0) {
+            return batch;
+          }
+        }
+        return null;
+      }
+
+      @Override
+      public void close() {}
     };
   }
 }

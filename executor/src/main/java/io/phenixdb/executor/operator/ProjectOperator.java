@@ -51,6 +51,9 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions, boole
   }
 
   private BatchCursor project(BatchCursor cursor, ExecutionContext context) {
+    if (!keepsMask && SizedProjection.isNeeded(expressions)) {
+      return new SizedProjection(cursor, expressions, context);
+    }
     return new BatchCursor() {
       @Override
       public @Nullable Batch next() {

@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.RowSizes;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out a large batch in pieces of the usual size, and frees its memory at the end. */
@@ -23,7 +24,10 @@ public final class Slices implements BatchCursor {
       return null;
     }
     Batch slice = count == rows.size() ? rows : LimitOperator.range(rows, next, count);
-    next += count;
+    if (slice.rowSizes() instanceof int[] sizes) {
+      slice = LimitOperator.range(slice, 0, RowSizes.batchEnd(sizes, 0));
+    }
+    next += slice.size();
     return slice;
   }
 

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.RowsOfFunction;
 import io.phenixdb.executor.function.array.SeriesRows;
 import io.phenixdb.executor.join.JoinedRows;
+import io.phenixdb.executor.operator.BoundedBatches;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.value.Errors;
@@ -58,7 +59,7 @@ public final class TableFunctionOperator implements Operator {
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    return new FunctionCursor(input.open(context), context);
+    return new BoundedBatches(new FunctionCursor(input.open(context), context));
   }
 
   private final class FunctionCursor implements BatchCursor {

@@ -19,6 +19,7 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,9 +160,18 @@ final class TriggerQueue implements Triggers {
 
   @Override
   public long[] delete(TableDefinition table, long[] rowIds) {
-    return concern(table)
-        ? changed(queue(Change.of(table, Event.DELETE)), rowIds, null).of(rowIds)
-        : rowIds;
+    if (!concern(table)) {
+      return rowIds;
+    }
+    Queued queue = queue(Change.of(table, Event.DELETE));
+    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
+    return host
+        .transaction()
+        .read(table)
+        .batches(rowIds, rowIds.length, ordinals, new ScanStatistics())
+        .stream()
+        .flatMapToLong(some -> Arrays.stream(changed(queue, some, null).of(some)))
+        .toArray();
   }
 
   @Override

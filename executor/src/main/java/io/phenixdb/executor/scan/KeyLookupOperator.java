@@ -61,8 +61,18 @@ public final class KeyLookupOperator implements Operator {
     if (count == 0) {
       return Cursors.empty();
     }
-    Batch batch = reader.fetch(rowIds, count, columns, statistics);
-    return Cursors.of(filter == null ? batch : Selection.of(batch, filter, context));
+    if (rowIds.length == 1) {
+      return Cursors.of(fetch(reader, rowIds, statistics, context));
+    }
+    return Cursors.mapping(
+        reader.batches(rowIds, count, columns, statistics),
+        some -> fetch(reader, some, statistics, context));
+  }
+
+  private Batch fetch(
+      TableReader reader, long[] rowIds, ScanStatistics statistics, ExecutionContext context) {
+    Batch batch = reader.fetch(rowIds, rowIds.length, columns, statistics);
+    return filter == null ? batch : Selection.of(batch, filter, context);
   }
 
   private long[] find(TableReader reader, ExecutionContext context) {

@@ -43,8 +43,18 @@ public final class CandidateRows implements BatchFilter {
 
   @Override
   public int accepted(long[] rowIds, int count, int[] positions) {
-    Batch rows = table.peek(rowIds, count, columns, statistics);
-    int passing = condition.passing(input, inputRow, rows, positions);
+    int passing = 0;
+    int first = 0;
+    for (long[] some : table.batches(rowIds, count, columns, statistics)) {
+      int[] found = first == 0 ? positions : new int[some.length];
+      int foundCount =
+          condition.passing(
+              input, inputRow, table.peek(some, some.length, columns, statistics), found);
+      for (int i = 0; i < foundCount; i++) {
+        positions[passing++] = first + found[i];
+      }
+      first += some.length;
+    }
     asked += count;
     passed += passing;
     return passing;

@@ -110,15 +110,17 @@ final class ShardRuns implements Morsels {
       public @Nullable Batch next() {
         List<Batch> joined = new ArrayList<>();
         int size = 0;
+        long bytes = 0;
         while (read() instanceof Batch batch) {
           if (!joinsBatches || (size == 0 && batch.size() >= Batch.TARGET_ROWS)) {
             return batch;
-          } else if (size + batch.size() > Batch.TARGET_ROWS) {
+          } else if (size + batch.size() > Batch.TARGET_ROWS || bytes >= Batch.TARGET_BYTES) {
             ahead = batch;
             break;
           }
           joined.add(Columns.dense(batch));
           size += batch.size();
+          bytes += Columns.sizeBytes(batch);
         }
         return joined.isEmpty() ? null : Columns.concat(joined, types);
       }

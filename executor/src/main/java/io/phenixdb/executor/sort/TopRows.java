@@ -47,7 +47,8 @@ final class TopRows {
     candidateBytes += Columns.sizeBytes(rows);
     candidates.add(rows);
     candidateCount += rows.size();
-    if (candidateCount >= cutAt) {
+    if (candidateCount >= cutAt
+        || (candidateCount >= 2L * wanted && candidateBytes > Batch.TARGET_BYTES)) {
       cut();
     }
     return buffer.tryResize(candidateBytes);

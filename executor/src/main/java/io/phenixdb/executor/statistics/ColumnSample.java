@@ -11,7 +11,9 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -93,7 +95,7 @@ final class ColumnSample {
     return switch (column) {
       case LongColumn longs -> (Object) longs.get(row);
       case DoubleColumn doubles -> doubles.get(row);
-      case BytesColumn bytes -> bytes.get(row);
+      case BytesColumn bytes -> abbreviated(bytes.get(row));
       case VectorColumn ignored -> null;
       case ArrayColumn ignored -> null;
     };
@@ -190,5 +192,15 @@ final class ColumnSample {
     return value instanceof byte[] bytes && bytes.length > MAX_BOUND_BYTES
         ? java.util.Arrays.copyOf(bytes, MAX_BOUND_BYTES)
         : value;
+  }
+
+  /** A long value is sampled as its prefix, for the order, and its hash, for distinct counts. */
+  private static byte[] abbreviated(byte[] value) {
+    return value.length <= MAX_BOUND_BYTES
+        ? value
+        : ByteBuffer.allocate(MAX_BOUND_BYTES + Integer.BYTES)
+            .put(value, 0, MAX_BOUND_BYTES)
+            .putInt(Arrays.hashCode(value))
+            .array();
   }
 }

@@ -48,7 +48,10 @@ final class MatchCursor implements BatchCursor {
     while (at < matches.count()) {
       context.checkCancelled();
       int to = Math.min(matches.count(), at + Batch.TARGET_ROWS);
-      long[] rowIds = Arrays.copyOfRange(matches.rowIds(), at, to);
+      long[] ahead = Arrays.copyOfRange(matches.rowIds(), at, to);
+      to = at + table.batchRows(ahead, to - at, columns, context.statistics(plan));
+      to = at + table.batchRows(ahead, to - at, filterColumns, context.statistics(plan));
+      long[] rowIds = Arrays.copyOf(ahead, to - at);
       double[] scores = Arrays.copyOfRange(matches.scores(), at, to);
       at = to;
       int count = condition == null ? rowIds.length : keep(condition, rowIds, scores);

@@ -57,7 +57,7 @@ final class VectorSearchCursor implements BatchCursor {
         row = 0;
         at = 0;
       }
-      Batch result = pairs(current);
+      Batch result = pairs(current, rowsLeft());
       if (result != null) {
         return result;
       }
@@ -65,8 +65,9 @@ final class VectorSearchCursor implements BatchCursor {
     }
   }
 
-  private @Nullable Batch pairs(Batch current) {
-    int most = rowsLeft();
+  private @Nullable Batch pairs(Batch current, int most) {
+    int firstRow = row;
+    int firstMatch = at;
     int[] lefts = new int[most];
     int[] rights = new int[most];
     long[] rowIds = new long[most];
@@ -90,6 +91,12 @@ final class VectorSearchCursor implements BatchCursor {
       return null;
     }
     context.checkCancelled();
+    int fitting = table.batchRows(rowIds, fetched, columns, statistics);
+    if (fitting < fetched) {
+      row = firstRow;
+      at = firstMatch;
+      return pairs(current, fitting);
+    }
     Batch rows = table.fetch(rowIds, fetched, columns, statistics);
     return JoinedRows.pairs(current, lefts, rows, rights, count);
   }

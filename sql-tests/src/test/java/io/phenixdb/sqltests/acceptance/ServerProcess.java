@@ -24,9 +24,14 @@ record ServerProcess(Process process, String url) implements AutoCloseable {
 
   /** Starts a server on a directory and waits until it accepts connections. */
   static ServerProcess start(Path directory) throws IOException {
+    return start(directory, "512m");
+  }
+
+  /** The same with a maximum heap size. */
+  static ServerProcess start(Path directory, String heap) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Xmx512m");
+    command.add("-Xmx" + heap);
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (flag.matches("--(add-|enable-native|sun-misc).*|-Dchronicle.*")) {
         command.add(flag);

@@ -16,6 +16,14 @@ public final class Batch {
   /** Rows that operators aim for in a batch. */
   public static final int TARGET_ROWS = 2048;
 
+  /**
+   * Bytes of values at which a batch, a delta chunk or a segment's block ends, whatever its rows.
+   * Each has at least one row. A statement holds several of them for each thread, so the limit
+   * follows the heap.
+   */
+  public static final int TARGET_BYTES =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 128, 2 << 20, 32 << 20);
+
   private static final ColumnVector[] NO_COLUMNS = {};
 
   private final ColumnVector[] sources;
@@ -191,5 +199,33 @@ public final class Batch {
       out[i] = column(indexes[i]);
     }
     return new Batch(out, null, null, size, null);
+  }
+
+  /**
+   * The size of each row in bytes, or null if all fit in {@link #TARGET_BYTES}. Gathers nothing.
+   */
+  public int @Nullable [] rowSizes() {
+    if (size <= 1 || size * maxRowBytes() <= TARGET_BYTES) {
+      return null;
+    }
+    int[] sizes = new int[size];
+    for (Batch part = this; part != null; part = part.right) {
+      int[] positions = part.isWhole() ? null : part.physical();
+      for (ColumnVector source : part.sources) {
+        for (int row = 0; row < size; row++) {
+          int position = positions == null ? row : positions[row];
+          sizes[row] += position < 0 ? 0 : (int) RowSizes.bytes(source, position, position + 1);
+        }
+      }
+    }
+    return sizes;
+  }
+
+  private long maxRowBytes() {
+    long bytes = right == null ? 0 : right.maxRowBytes();
+    for (ColumnVector source : sources) {
+      bytes += RowSizes.maxValueBytes(source);
+    }
+    return bytes;
   }
 }

@@ -27,6 +27,9 @@ public final class BytesColumn implements ColumnVector {
   /** Never null without {@link #coded}. Threads that race write out the same values. */
   private @Nullable Flat flat;
 
+  /** 0 until it is computed. Threads that race store the same value. */
+  private int maxLength;
+
   /** The values one after the other and {@code size + 1} ascending offsets. */
   private record Flat(byte[] bytes, int[] offsets) {
 
@@ -206,19 +209,41 @@ public final class BytesColumn implements ColumnVector {
     return known.offsets[row + 1] - known.offsets[row];
   }
 
-  /** Length of all values together, in bytes. */
-  public long byteCount() {
+  /** An upper bound of the lengths of the values. It is computed once. */
+  int maxLength() {
+    if (coded != null) {
+      return coded.dictionary.maxLength();
+    }
+    int max = maxLength;
+    if (max == 0) {
+      max = 1;
+      int[] offsets = offsets();
+      for (int row = 0; row < size; row++) {
+        max = Math.max(max, offsets[row + 1] - offsets[row]);
+      }
+      maxLength = max;
+    }
+    return max;
+  }
+
+  /** Length of the values in {@code [from, to)} together. A dictionary is not expanded. */
+  long byteCount(int from, int to) {
     Flat known = flat;
     if (known != null) {
-      return known.offsets[size] - known.offsets[0];
+      return known.offsets[to] - known.offsets[from];
     }
     int[] codes = codes();
     int[] starts = Objects.requireNonNull(coded).dictionary.offsets();
     long count = 0;
-    for (int row = 0; row < size; row++) {
+    for (int row = from; row < to; row++) {
       count += starts[codes[row] + 1] - starts[codes[row]];
     }
     return count;
+  }
+
+  /** Length of all values together, in bytes. */
+  public long byteCount() {
+    return byteCount(0, size);
   }
 
   /**

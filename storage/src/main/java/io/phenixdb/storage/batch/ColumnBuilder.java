@@ -236,4 +236,13 @@ public final class ColumnBuilder {
               floats, (int) Math.max(needed, Math.min(Integer.MAX_VALUE - 8L, floats.length * 2L)));
     }
   }
+
+  /** Bytes of the values so far. */
+  public long sizeBytes() {
+    return switch (type.layout()) {
+      case BYTES -> 4L * size + offsets[size];
+      case ARRAY -> 4L * size + elements().sizeBytes();
+      case LONG, DOUBLE, VECTOR -> (long) size * RowSizes.nominalBytes(type);
+    };
+  }
 }

@@ -9,6 +9,7 @@ import io.phenixdb.storage.batch.DoubleColumn;
 import io.phenixdb.storage.batch.HeapArrays;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.type.DataType;
 import java.nio.ByteBuffer;
@@ -16,6 +17,8 @@ import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The encoding of a block, that is of some rows of one column: every codec that fits states its
@@ -206,6 +209,32 @@ public final class BlockCodec {
       ByteBuffer block, RangeCheck check, DataType type, int rows, Object source) {
     ByteReader in = new ByteReader(block, source, check);
     return openRaw(type, rows, in.getByte() == 1 ? decompressed(in, source) : in);
+  }
+
+  /**
+   * The decoded size of each value of a block in bytes. Only the lengths are read.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException XX001 when the bytes are no such block
+   */
+  public static IntUnaryOperator valueSizes(
+      ByteBuffer block, RangeCheck check, DataType type, int rows, Object source) {
+    ByteReader in = new ByteReader(block, source, check);
+    return rawSizes(type, rows, in.getByte() == 1 ? decompressed(in, source) : in);
+  }
+
+  private static IntUnaryOperator rawSizes(DataType type, int rows, ByteReader in) {
+    ColumnCodec.readNulls(rows, in);
+    return switch (type.layout()) {
+      case LONG, DOUBLE, VECTOR -> _ -> RowSizes.nominalBytes(type);
+      case BYTES -> BytesBlocks.valueSizes(rows, in);
+      case ARRAY -> {
+        int[] offsets = BytesBlocks.offsets(LongBlocks.read(rows, in), in);
+        IntUnaryOperator elements =
+            rawSizes(Objects.requireNonNull(type.component()), offsets[rows], in);
+        yield row ->
+            Integer.BYTES + IntStream.range(offsets[row], offsets[row + 1]).map(elements).sum();
+      }
+    };
   }
 
   private static EncodedColumn openRaw(DataType type, int rows, ByteReader in) {

@@ -3,6 +3,7 @@ package io.phenixdb.storage.codec;
 import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.type.DataType;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Codecs of byte strings: plain, dictionary. Stateless. */
@@ -67,6 +68,20 @@ final class BytesBlocks {
       }
       default -> throw in.corrupt("an unknown codec of byte strings, " + codec);
     }
+  }
+
+  /** The decoded size of each value. */
+  static IntUnaryOperator valueSizes(int rows, ByteReader in) {
+    boolean coded = in.getByte() == DICTIONARY;
+    int entryCount = coded ? entryCount(rows, in) : rows;
+    int[] offsets = offsets(LongBlocks.read(entryCount, in), in);
+    IntUnaryOperator entries = entry -> Integer.BYTES + offsets[entry + 1] - offsets[entry];
+    if (!coded) {
+      return entries;
+    }
+    in.skip(offsets[entryCount]);
+    int[] codes = codes(LongBlocks.read(rows, in), entryCount, in);
+    return row -> entries.applyAsInt(codes[row]);
   }
 
   /** Makes byte strings ready for being read one at a time. */

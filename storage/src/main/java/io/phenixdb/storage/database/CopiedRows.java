@@ -4,8 +4,10 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.heat.BlockHeat;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,21 +27,36 @@ record CopiedRows(long[] rowIds, long[] begins, ColumnVector[] columns, @Nullabl
     if (whole != null) {
       return whole;
     }
-    RowBlock[] blocks = new RowBlock[rowIds.length];
-    int[] offsets = new int[rowIds.length];
-    long[] begins = new long[rowIds.length];
-    for (int i = 0; i < rowIds.length; i++) {
-      TableStore.Place place = store.place(rowIds[i]);
-      blocks[i] = place.block();
-      offsets[i] = place.offset();
-      begins[i] = store.begin(rowIds[i]);
-    }
-    Batch rows = all.gather(blocks, offsets, rowIds, rowIds.length);
+    LocatedRows located = LocatedRows.of(store, rowIds);
+    long[] begins = Arrays.stream(rowIds).map(store::begin).toArray();
+    Batch rows = located.read(all);
     ColumnVector[] columns = new ColumnVector[rows.width()];
     for (int i = 0; i < columns.length; i++) {
       columns[i] = rows.column(i);
     }
-    return new CopiedRows(rowIds, begins, columns, heat(blocks, offsets));
+    return new CopiedRows(rowIds, begins, columns, heat(located.blocks(), located.offsets()));
+  }
+
+  /**
+   * Reads the first of the rows in {@code [from, to)}: as many as fit in a block, and at least one.
+   */
+  static CopiedRows readBlock(
+      TableStore store, ColumnSelection all, long[] rowIds, int from, int to) {
+    int end = all.fitsInBatch(to - from) ? to : from;
+    // A few rows at a time, because measuring a COLD row fetches its block.
+    for (long bytes = 0; end < to && bytes <= Batch.TARGET_BYTES; ) {
+      long[] next = Arrays.copyOfRange(rowIds, end, Math.min(to, end + 1 + (end - from)));
+      for (int size : LocatedRows.of(store, next).sizes(all)) {
+        bytes += size;
+        end += bytes <= Batch.TARGET_BYTES || end == from ? 1 : 0;
+      }
+    }
+    return read(store, all, Arrays.copyOfRange(rowIds, from, end));
+  }
+
+  /** The number of rows. */
+  int size() {
+    return rowIds.length;
   }
 
   /** All rows of a block that is in memory, which are taken as they are; else null. */

@@ -158,7 +158,7 @@ final class HeatLayout {
   }
 
   private long split(TableStore store, TableDefinition table, Tier tier, List<Segment> replaced) {
-    long rowBytes = sum(replaced, Segment::sizeBytes) / Math.max(1, sum(replaced, Segment::rows));
+
     long rows =
         checkpointer.replace(
             store,
@@ -169,7 +169,7 @@ final class HeatLayout {
                       .flatMapToLong(segment -> Arrays.stream(store.segmentRowIds(segment, oldest)))
                       .sorted()
                       .toArray();
-              return new HeatSplit(depot, store, table, segmentRows, tier, rowBytes).write(rowIds);
+              return new HeatSplit(depot, store, table, segmentRows, tier).write(rowIds);
             });
     bytes.spend(2 * sum(replaced, Segment::sizeBytes));
     return rows;

@@ -1,7 +1,9 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -24,40 +26,25 @@ import org.jspecify.annotations.Nullable;
  * Confined to one thread.
  */
 final class HeatSplit {
-  /** About how many bytes of rows a block has at most, for several are in memory at once. */
-  private static final long BLOCK_BYTES = 16L << 20;
-
-  private static final int LEAST_BLOCK_ROWS = 64;
 
   private final SegmentStores depot;
   private final TableStore store;
   private final TableDefinition table;
   private final ColumnSelection all;
   private final int segmentRows;
-  private final int blockRows;
+
   private final Tier tier;
   private final List<Segment> segments = new ArrayList<>();
 
-  /**
-   * A split of rows that go to one tier.
-   *
-   * @param rowBytes what a row takes, on average
-   */
+  /** A split of rows that go to one tier. */
   HeatSplit(
-      SegmentStores depot,
-      TableStore store,
-      TableDefinition table,
-      int segmentRows,
-      Tier tier,
-      long rowBytes) {
+      SegmentStores depot, TableStore store, TableDefinition table, int segmentRows, Tier tier) {
     this.depot = depot;
     this.store = store;
     this.table = table;
     this.all = ColumnSelection.all(table);
     this.segmentRows = segmentRows;
     this.tier = tier;
-    this.blockRows =
-        (int) Math.clamp(BLOCK_BYTES / Math.max(1, rowBytes), LEAST_BLOCK_ROWS, DeltaChunk.ROWS);
   }
 
   /**
@@ -71,9 +58,11 @@ final class HeatSplit {
             .map(heat -> new Part(new Placement(TierPlace.of(tier), heat)))
             .toArray(Part[]::new);
     try {
-      for (int from = 0; from < rowIds.length; from += blockRows) {
-        int to = Math.min(rowIds.length, from + blockRows);
-        split(CopiedRows.read(store, all, Arrays.copyOfRange(rowIds, from, to)), parts);
+      for (int from = 0; from < rowIds.length; ) {
+        int to = Math.min(rowIds.length, from + DeltaChunk.ROWS);
+        CopiedRows rows = CopiedRows.readBlock(store, all, rowIds, from, to);
+        split(rows, parts);
+        from += rows.size();
       }
       for (Part part : parts) {
         part.finish();
@@ -111,6 +100,7 @@ final class HeatSplit {
     private long lastLookupMillis;
     private long lastScanMillis;
     private int size;
+    private long sizeBytes;
     private @Nullable SegmentDraft draft;
 
     Part(Placement placement) {
@@ -121,9 +111,9 @@ final class HeatSplit {
       for (int i = 0; i < builders.length; i++) {
         builders[i] = new ColumnBuilder(all.types()[i]);
       }
-      rowIds = new long[blockRows];
-      begins = new long[blockRows];
-      counts = new byte[blockRows];
+      rowIds = new long[DeltaChunk.ROWS];
+      begins = new long[DeltaChunk.ROWS];
+      counts = new byte[DeltaChunk.ROWS];
       lastLookupMillis = 0;
       lastScanMillis = 0;
     }
@@ -133,11 +123,16 @@ final class HeatSplit {
         if (size == 0) {
           begin();
         }
-        int end = Math.min(count, at + blockRows - size);
+        int end = at;
+        for (int limit = Math.min(count, at + DeltaChunk.ROWS - size);
+            end < limit && sizeBytes < Batch.TARGET_BYTES;
+            end++) {
+          sizeBytes += RowSizes.bytes(from.columns(), positions[end], positions[end] + 1);
+        }
         append(from, positions, at, end);
         size += end - at;
         at = end;
-        if (size == blockRows) {
+        if (size == DeltaChunk.ROWS || sizeBytes >= Batch.TARGET_BYTES) {
           flush();
         }
       }
@@ -178,6 +173,7 @@ final class HeatSplit {
               columns,
               new BlockHeat(Arrays.copyOf(counts, size), lastLookupMillis, lastScanMillis)));
       size = 0;
+      sizeBytes = 0;
       if (into.rows() >= segmentRows || into.isFull()) {
         segments.add(into.finish());
         abandon();

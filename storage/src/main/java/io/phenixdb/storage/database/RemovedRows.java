@@ -1,6 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.TableEffects;
@@ -9,11 +8,13 @@ import io.phenixdb.storage.journal.FedTable;
 import io.phenixdb.storage.journal.FedTable.Batches;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.ColumnSelection;
-import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.TableStore;
 import java.util.Arrays;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -32,10 +33,7 @@ final class RemovedRows {
     Batches removed =
         store == null
             ? new Batches(0, List.of())
-            : new Batches(
-                batches(effects.ended()).count(),
-                () ->
-                    batches(effects.ended()).map(rowIds -> read(store, table, rowIds)).iterator());
+            : removed(store, ColumnSelection.all(table), effects.ended());
     Batches added =
         new Batches(
             effects.inserted().size(),
@@ -85,16 +83,21 @@ final class RemovedRows {
                         Math.min(piece.length, (batch + 1) * BATCH_ROWS))));
   }
 
-  private static ChangedRows read(TableStore store, TableDefinition table, long[] rowIds) {
-    ColumnSelection all = ColumnSelection.all(table);
-    RowBlock[] blocks = new RowBlock[rowIds.length];
-    int[] offsets = new int[rowIds.length];
-    for (int i = 0; i < rowIds.length; i++) {
-      TableStore.Place place = store.place(rowIds[i]);
-      blocks[i] = place.block();
-      offsets[i] = place.offset();
-    }
-    Batch rows = all.gather(blocks, offsets, rowIds, rowIds.length);
-    return new ChangedRows(all.ids(), rows);
+  /** The sizes of the batches are fixed first: estimates change when rows move to other blocks. */
+  private static Batches removed(TableStore store, ColumnSelection all, EndedRows ended) {
+    int[] sizes =
+        batches(ended)
+            .flatMap(rowIds -> LocatedRows.of(store, rowIds).split(all).stream())
+            .mapToInt(rows -> rows.rowIds().length)
+            .toArray();
+    return new Batches(
+        sizes.length,
+        () -> {
+          PrimitiveIterator.OfLong ids = batches(ended).flatMapToLong(Arrays::stream).iterator();
+          return Arrays.stream(sizes)
+              .mapToObj(size -> LongStream.range(0, size).map(_ -> ids.nextLong()).toArray())
+              .map(rowIds -> new ChangedRows(all.ids(), LocatedRows.of(store, rowIds).read(all)))
+              .iterator();
+        });
   }
 }

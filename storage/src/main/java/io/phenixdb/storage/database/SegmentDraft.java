@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.heat.BlockHeat;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.segment.SegmentWriter;

@@ -9,7 +9,6 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -56,9 +55,10 @@ final class SegmentRewrite {
     int from = start;
     try (SegmentDraft draft = new SegmentDraft(depot, table, placement, kept)) {
       while (from < end && !draft.isFull()) {
-        int to = blockEnd(rowIds, from, end);
-        draft.add(CopiedRows.read(store, all, Arrays.copyOfRange(rowIds, from, to)));
-        from = to;
+        CopiedRows block =
+            CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end));
+        draft.add(block);
+        from += block.size();
       }
       segments.add(draft.finish());
     }

@@ -164,14 +164,13 @@ record TableClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore st
   private long[] inKeyOrder(long[] rowIds, ColumnSelection key, KeySample keys) {
     int[] buckets = new int[rowIds.length];
     int[] starts = new int[keys.buckets() + 1];
-    for (int from = 0; from < rowIds.length; from += DeltaChunk.ROWS) {
+    for (int from = 0; from < rowIds.length; ) {
       int to = Math.min(rowIds.length, from + DeltaChunk.ROWS);
       Arrays.sort(rowIds, from, to);
-      ColumnVector values =
-          CopiedRows.read(store, key, Arrays.copyOfRange(rowIds, from, to)).columns()[0];
-      for (int row = from; row < to; row++) {
-        buckets[row] = keys.bucket(values, row - from);
-        starts[buckets[row] + 1]++;
+      ColumnVector values = CopiedRows.readBlock(store, key, rowIds, from, to).columns()[0];
+      for (int row = 0; row < values.size(); row++, from++) {
+        buckets[from] = keys.bucket(values, row);
+        starts[buckets[from] + 1]++;
       }
     }
     for (int bucket = 1; bucket < starts.length; bucket++) {

@@ -2,11 +2,13 @@ package io.phenixdb.storage.delta;
 
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.NullColumns;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.codec.ColumnCodec;
 import io.phenixdb.storage.type.DataType;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -355,6 +357,14 @@ public final class DeltaChunk {
     }
     ColumnVector all = file.column(columnId, type);
     return rows == all.size() ? all : GrowingColumn.over(all).view(type, rows);
+  }
+
+  /** The size of each value of a column that the chunk has; their mean if they are in a file. */
+  public IntUnaryOperator valueSizes(int columnId, DataType type) {
+    StoredColumns file = stored();
+    return file == null
+        ? RowSizes.valueSizes(column(columnId, type, count))
+        : _ -> file.meanBytes(columnId);
   }
 
   /** Whether some row came with a column; if not, all are older than that. */

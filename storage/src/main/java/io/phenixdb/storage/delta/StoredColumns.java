@@ -90,6 +90,11 @@ public final class StoredColumns {
     return Arrays.stream(columns).mapToLong(MemorySegment::byteSize).sum();
   }
 
+  /** The mean size of the values of a column that is there. */
+  int meanBytes(int columnId) {
+    return (int) (columns[find(columnId)].byteSize() / rows);
+  }
+
   /** Whether a column is there. */
   public boolean has(int columnId) {
     return find(columnId) >= 0;

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.layout;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.segment.Segment;
@@ -40,12 +41,19 @@ public final class KeySample {
           ColumnVector values = segment.column(block, column.id(), column.type());
           random
               .ints(ROWS_PER_BLOCK, 0, values.size())
-              .forEach(row -> found.add(BoundOrder.bound(values, row)));
+              .forEach(row -> found.add(shortened(BoundOrder.bound(values, row))));
         }
       }
     }
     found.sort(nullsFirst);
     this.keys = found.toArray();
+  }
+
+  /** A prefix is enough to divide long values into ranges. */
+  private static @Nullable Object shortened(@Nullable Object key) {
+    return key instanceof byte[] bytes && bytes.length > RowSizes.SHORT_VALUE_BYTES
+        ? Arrays.copyOf(bytes, RowSizes.SHORT_VALUE_BYTES)
+        : key;
   }
 
   /** Whether zone maps have bounds for the values of a type. */

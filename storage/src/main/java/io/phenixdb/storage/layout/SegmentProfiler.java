@@ -1,9 +1,9 @@
 package io.phenixdb.storage.layout;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.codec.BlockCodec;
-import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.read.BoundOrder;
 import io.phenixdb.storage.report.ColumnProfile;
 import io.phenixdb.storage.segment.Segment;

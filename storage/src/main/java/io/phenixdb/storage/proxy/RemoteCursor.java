@@ -2,6 +2,7 @@ package io.phenixdb.storage.proxy;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -88,7 +89,8 @@ final class RemoteCursor implements BatchCursor {
       try {
         while (!closed
             && ahead.size() < PAGE_BATCHES
-            && ahead.stream().mapToInt(Batch::size).sum() < PAGE_ROWS) {
+            && ahead.stream().mapToInt(Batch::size).sum() < PAGE_ROWS
+            && ahead.stream().mapToLong(RowSizes::bytes).sum() < Batch.TARGET_BYTES) {
           if (cursor.next() instanceof Batch batch) {
             ahead.add(batch);
           } else {

@@ -15,9 +15,13 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A table on another node. Confined to one thread at a time. */
 record RemoteTableReader(Service service) implements TableReader {
+  /** So few rows are not worth a round trip for their sizes. */
+  private static final int UNMEASURED_ROWS = 32;
+
   /** The table as it is called over the network. */
   interface Service {
     @MethodId(-1559107863)
@@ -102,6 +106,25 @@ record RemoteTableReader(Service service) implements TableReader {
   @Override
   public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return service.fetch(Arrays.copyOf(rowIds, count), columns, false).countedIn(statistics);
+  }
+
+  /** The mean size of the stored rows, which nodes of every release can tell. */
+  @Override
+  public int @Nullable [] rowSizes(
+      long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    if (count <= UNMEASURED_ROWS) {
+      return null;
+    }
+    int[] sizes = new int[count];
+    Arrays.fill(
+        sizes,
+        (int)
+            tierUsage().stream()
+                .filter(tier -> tier.rows() > 0)
+                .mapToLong(tier -> tier.bytes() / tier.rows())
+                .max()
+                .orElse(0));
+    return sizes;
   }
 
   @Override

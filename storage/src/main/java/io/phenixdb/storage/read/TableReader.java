@@ -2,6 +2,7 @@ package io.phenixdb.storage.read;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -10,6 +11,7 @@ import io.phenixdb.storage.key.KeyRange;
 import io.phenixdb.storage.report.TierUsage;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table as one transaction sees it: its snapshot merged with its own uncommitted writes. Confined
@@ -83,6 +85,28 @@ public interface TableReader {
    */
   default Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return fetch(rowIds, count, columns, statistics);
+  }
+
+  /**
+   * The approximate size in bytes of each row that {@link #fetch} would return, or null if all are
+   * known to fit in a batch.
+   */
+  int @Nullable [] rowSizes(long[] rowIds, int count, int[] columns, ScanStatistics statistics);
+
+  /**
+   * How many of the first {@code count} rows can be fetched as one batch; at least one, if there
+   * are any.
+   */
+  default int batchRows(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return count > 1 && rowSizes(rowIds, count, columns, statistics) instanceof int[] sizes
+        ? RowSizes.batchEnd(sizes, 0)
+        : count;
+  }
+
+  /** Divides ids into at least one part, so that each can be fetched as one batch. */
+  default List<long[]> batches(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return RowSizes.batches(
+        rowIds, count, count <= 1 ? null : rowSizes(rowIds, count, columns, statistics));
   }
 
   /**

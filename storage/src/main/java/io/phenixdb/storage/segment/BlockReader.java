@@ -1,7 +1,9 @@
 package io.phenixdb.storage.segment;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.codec.BlockCodec;
 import io.phenixdb.storage.codec.EncodedColumn;
 import io.phenixdb.storage.codec.RangeCheck;
@@ -11,8 +13,13 @@ import io.phenixdb.storage.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.type.DataType;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the columns of a segment's blocks from its store, verifies and decodes them. Thread-safe.
@@ -22,6 +29,9 @@ final class BlockReader {
   private final String name;
   private final SegmentFooter footer;
   private final Consumer<DatabaseException> repair;
+
+  /** By the file offset of a part. */
+  private final Map<Long, ValueSizes> valueSizes = new ConcurrentHashMap<>();
 
   /**
    * A reader.
@@ -72,12 +82,7 @@ final class BlockReader {
 
   /** A column of all rows. */
   ColumnVector decode(int block, int position) {
-    try {
-      return decodeAll(block, position);
-    } catch (DatabaseException e) {
-      repair.accept(e);
-      return decodeAll(block, position);
-    }
+    return repairing(() -> decodeAll(block, position));
   }
 
   private ColumnVector decodeAll(int block, int position) {
@@ -104,17 +109,14 @@ final class BlockReader {
 
   /** A column of some rows: reads and verifies only those pages that tell their values. */
   ColumnVector decode(int block, int position, int[] rows, int count) {
-    try {
-      return decodeSome(block, position, rows, count);
-    } catch (DatabaseException e) {
-      repair.accept(e);
-      return decodeSome(block, position, rows, count);
-    }
+    return repairing(() -> decodeSome(block, position, rows, count));
   }
 
   private ColumnVector decodeSome(int block, int position, int[] rows, int count) {
     BlockPart part = part(block, position);
-    EncodedColumn encoded = open(part, position, rows(block));
+    CheckedBytes in = checked(part, position);
+    EncodedColumn encoded =
+        BlockCodec.open(in.bytes(), in.check(), type(position), rows(block), place(part));
     ColumnBuilder column = new ColumnBuilder(type(position), count);
     for (int i = 0; i < count; i++) {
       encoded.append(rows[i], column);
@@ -122,15 +124,64 @@ final class BlockReader {
     return column.build();
   }
 
-  private EncodedColumn open(BlockPart part, int position, int rows) {
+  /** The bytes of a part, and what verifies those that are read. */
+  private record CheckedBytes(ByteBuffer bytes, RangeCheck check) {}
+
+  private CheckedBytes checked(BlockPart part, int position) {
     if (!hasPages(part)) {
-      ByteBuffer bytes = verified(part, position);
-      return BlockCodec.open(bytes, RangeCheck.NONE, type(position), rows, place(part));
+      return new CheckedBytes(verified(part, position), RangeCheck.NONE);
     }
     ByteBuffer bytes = bytes(part);
     ByteBuffer checksums = checksums(part);
-    RangeCheck check = (from, to) -> verify(part, bytes, checksums, from, to);
-    return BlockCodec.open(bytes, check, type(position), rows, place(part));
+    return new CheckedBytes(bytes, (from, to) -> verify(part, bytes, checksums, from, to));
+  }
+
+  /**
+   * The approximate size of each value of a column. Lengths are read once, unless the zone map
+   * shows that all values are short.
+   *
+   * @param decoded gives the whole column where that costs no more than its lengths; else null
+   */
+  IntUnaryOperator valueSizes(int block, int position, @Nullable Supplier<ColumnVector> decoded) {
+    BlockPart part = part(block, position);
+    int rows = rows(block);
+    if (part.zone().min() != null || part.zone().nullCount() == rows) {
+      int meanBytes = part.lengthBytes() / rows;
+      return _ -> meanBytes;
+    }
+    ValueSizes sizes = valueSizes.get(part.offsetBytes());
+    if (sizes == null) {
+      sizes =
+          new ValueSizes(
+              decoded == null
+                  ? repairing(() -> readSizes(part, position, rows))
+                  : RowSizes.valueSizes(decoded.get()),
+              rows);
+      valueSizes.put(part.offsetBytes(), sizes);
+    }
+    return sizes;
+  }
+
+  private IntUnaryOperator readSizes(BlockPart part, int position, int rows) {
+    CheckedBytes in = checked(part, position);
+    return BlockCodec.valueSizes(in.bytes(), in.check(), type(position), rows, place(part));
+  }
+
+  private <T> T repairing(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (DatabaseException e) {
+      repair.accept(e);
+      return read.get();
+    }
+  }
+
+  /**
+   * Whether a part is too large to be decoded at once. An earlier release or a process with a
+   * larger heap wrote it.
+   */
+  boolean isOversized(int block, int position) {
+    return part(block, position).lengthBytes() > 2 * Batch.TARGET_BYTES && rows(block) > 1;
   }
 
   private boolean hasPages(BlockPart part) {

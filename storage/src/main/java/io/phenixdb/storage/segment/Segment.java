@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -371,12 +372,22 @@ public final class Segment {
       return NullColumns.of(type, count);
     }
     int slot = slot(block, position);
-    boolean singly = tier != Tier.COLD && !cached.holds(slot) && cached.readsSingly(slot, count);
+    boolean singly =
+        tier != Tier.COLD
+            && !cached.holds(slot)
+            && (cached.readsSingly(slot, count) || reader.isOversized(block, position));
     ColumnVector column =
         singly
             ? reader.decode(block, position, rows, count)
             : columnAt(block, position).gather(rows, count);
     return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** The approximate size of each value of a column that the segment has. */
+  public IntUnaryOperator valueSizes(int block, int columnId) {
+    int position = position(columnId);
+    return reader.valueSizes(
+        block, position, tier == Tier.COLD ? () -> columnAt(block, position) : null);
   }
 
   /** As {@link #column}, or null when the block is not in memory. */

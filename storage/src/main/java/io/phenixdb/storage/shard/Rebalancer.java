@@ -15,6 +15,7 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import java.time.Clock;
@@ -196,7 +197,13 @@ public final class Rebalancer {
               Batches.columns(Batches.peek(reader, rowIds, Batches.ordinals(router.key()))),
               rowIds.length);
       transaction.enforceForeignKeys(false); // No key appears or disappears.
-      new PartitionedWrites(transaction.branches(), router).move(rowIds, targets, new BitSet());
+      PartitionedWrites writes = new PartitionedWrites(transaction.branches(), router);
+      int first = 0;
+      for (long[] some :
+          reader.batches(rowIds, rowIds.length, Batches.allColumns(table), new ScanStatistics())) {
+        writes.move(some, Arrays.copyOfRange(targets, first, first + some.length), new BitSet());
+        first += some.length;
+      }
       transaction.commit(
           CommitWait.SLEEPING,
           () -> tiers.add(transaction.branches().begun(), table, portion.place()));

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ShardRowIds;
 import java.util.ArrayList;
@@ -55,10 +56,12 @@ final class ShardedScan implements BatchCursor {
       return first;
     }
     List<Batch> joined = new ArrayList<>(List.of(first));
+    long bytes = RowSizes.bytes(first);
     for (int size = first.size();
         size < Batch.TARGET_ROWS && read() instanceof Batch more;
         size += more.size()) {
-      if (size + more.size() > Batch.TARGET_ROWS) {
+      bytes += RowSizes.bytes(more);
+      if (size + more.size() > Batch.TARGET_ROWS || bytes > Batch.TARGET_BYTES) {
         ahead = more;
         break;
       }

@@ -15,6 +15,7 @@ import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -155,6 +156,23 @@ final class ShardedTableReader implements TableReader {
         count,
         columns,
         (reader, local) -> reader.fetch(local, local.length, columns, statistics));
+  }
+
+  @Override
+  public int @Nullable [] rowSizes(
+      long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    if (ColumnSelection.of(table(), columns).fitsInBatch(count)) {
+      return null;
+    }
+    int[] sizes = new int[count];
+    for (RowGroup group : RowGroup.of(rowIds, count)) {
+      int[] part =
+          on(group.shard()).rowSizes(group.localIds(rowIds), group.size(), columns, statistics);
+      for (int i = 0; part != null && i < part.length; i++) {
+        sizes[group.positions()[i]] = part[i];
+      }
+    }
+    return sizes;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.storage.batch.BytesColumn;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
@@ -19,6 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +100,7 @@ public record ColumnSelection(
       boolean asked =
           blocks[i] instanceof SegmentBlock block
               && lookups.add(i, block.segment(), block.number());
-      if (!asked) {
+      if (!asked && blocks[i].isResident(ids)) {
         columns[i] = resident(column, blocks[i]);
       }
     }
@@ -151,11 +153,7 @@ public record ColumnSelection(
     for (int i = 1; i < count && single; i++) {
       single = blocks[i] == blocks[0];
     }
-    for (int i = 0; i < count; i++) {
-      if (i == 0 || blocks[i] != blocks[i - 1]) {
-        blocks[i].fetchAhead(ids);
-      }
-    }
+    fetchAhead(blocks, count);
     ScatteredRows scattered =
         single && count > 0 ? null : new ScatteredRows(blocks, offsets, count);
     @Nullable ColumnVector @Nullable [] ready =
@@ -225,5 +223,48 @@ public record ColumnSelection(
         }
       }
     }
+  }
+
+  /** Asks an object store for these columns of all blocks at once. */
+  void fetchAhead(RowBlock[] blocks, int count) {
+    for (int i = 0; i < count; i++) {
+      if (i == 0 || blocks[i] != blocks[i - 1]) {
+        blocks[i].fetchAhead(ids);
+      }
+    }
+  }
+
+  /** Whether the types alone show that so many rows fit in a batch. */
+  public boolean fitsInBatch(int rows) {
+    for (int column = 0; column < ids.length; column++) {
+      if (isMeasured(column)) {
+        return false;
+      }
+    }
+    return (long) rows * nominalRowBytes() <= Batch.TARGET_BYTES;
+  }
+
+  /** Whether the sizes of a column's values come from {@link #valueSizes}. */
+  boolean isMeasured(int column) {
+    return ids[column] >= 0 && RowSizes.isUnbounded(types[column]);
+  }
+
+  /** The size of a row without the columns that are measured. */
+  int nominalRowBytes() {
+    int bytes = 0;
+    for (int column = 0; column < ids.length; column++) {
+      bytes += isMeasured(column) ? 0 : RowSizes.nominalBytes(types[column]);
+    }
+    return bytes;
+  }
+
+  /** The approximate size of each value of a column in a block. */
+  IntUnaryOperator valueSizes(int column, RowBlock block) {
+    if (block.has(ids[column])) {
+      return block.valueSizes(ids[column], types[column]);
+    }
+    int bytes =
+        older(column, block) instanceof ColumnVector value ? (int) RowSizes.bytes(value, 0, 1) : 0;
+    return _ -> bytes;
   }
 }

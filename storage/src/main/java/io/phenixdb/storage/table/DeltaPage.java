@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.type.DataType;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A page whose rows are in a delta chunk, at the position that their id says. */
@@ -51,6 +52,16 @@ record DeltaPage(DeltaChunk chunk) implements RowPage, RowBlock {
   @Override
   public ColumnVector column(int columnId, DataType type, int rows) {
     return chunk.column(columnId, type, rows);
+  }
+
+  @Override
+  public IntUnaryOperator valueSizes(int columnId, DataType type) {
+    return chunk.valueSizes(columnId, type);
+  }
+
+  @Override
+  public boolean isResident(int[] columnIds) {
+    return chunk.stored() == null;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.heat.BlockHeat;
 import io.phenixdb.storage.read.RemoteUse;
 import io.phenixdb.storage.type.DataType;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that lie together: a delta chunk or a block of a segment. */
@@ -28,6 +29,9 @@ public interface RowBlock {
   default ColumnVector values(int columnId, DataType type, int[] positions, int count) {
     return column(columnId, type, rows()).gather(positions, count);
   }
+
+  /** The approximate size in bytes of each value of a column that the block has, by position. */
+  IntUnaryOperator valueSizes(int columnId, DataType type);
 
   /** Whether the block has a column; if not, it is older than that. */
   boolean has(int columnId);

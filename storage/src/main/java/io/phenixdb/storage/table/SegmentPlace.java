@@ -13,6 +13,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A segment as part of a table: its blocks as units of scanning. */
@@ -79,6 +80,11 @@ final class SegmentPlace {
     @Override
     public ColumnVector values(int columnId, DataType type, int[] positions, int count) {
       return segment.values(block, columnId, type, positions, count);
+    }
+
+    @Override
+    public IntUnaryOperator valueSizes(int columnId, DataType type) {
+      return segment.valueSizes(block, columnId);
     }
 
     @Override

@@ -15,6 +15,9 @@ import io.phenixdb.storage.segment.RowRange;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.segment.ZoneMap;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,9 @@ public final class TableScan implements BatchCursor {
   private boolean counted;
   private int next;
   private @Nullable FetchAhead ahead;
+
+  /** The remaining batches of a block that is too large for one. */
+  private Iterator<Batch> rest = Collections.emptyIterator();
 
   /**
    * A scan of what the table holds now.
@@ -247,6 +253,11 @@ public final class TableScan implements BatchCursor {
 
   @Override
   public @Nullable Batch next() {
+    if (rest.hasNext()) {
+      Batch batch = rest.next();
+      statistics.add(slices.get(next - 1).unit().block().tier(), batch.size(), 0, 0, 0);
+      return batch;
+    }
     while (next < slices.size()) {
       Slice slice = slices.get(next++);
       ScanUnit unit = slice.unit();
@@ -262,11 +273,7 @@ public final class TableScan implements BatchCursor {
       }
       Batch batch = unit.block().tier() == Tier.COLD ? readCold(slice) : read(slice);
       if (batch.size() > 0) {
-        long bytes = 0;
-        for (int columnId : columns.ids()) {
-          bytes += columnId < 0 ? 0 : unit.encodedBytes(columnId);
-        }
-        statistics.add(unit.block().tier(), batch.size(), bytes, 1, 0);
+        statistics.add(unit.block().tier(), batch.size(), encodedBytes(unit), 1, 0);
         return batch;
       }
     }
@@ -319,16 +326,39 @@ public final class TableScan implements BatchCursor {
     if (prefix >= 0 && prefix <= slice.from()) {
       return Batch.of(0);
     }
-    if (prefix > 0 && slice.from() == 0 && slice.to() == unit.count()) {
+    boolean oversized = encodedBytes(unit) > 2L * Batch.TARGET_BYTES;
+    if (!oversized && prefix > 0 && slice.from() == 0 && slice.to() == unit.count()) {
       return columns.read(unit.block(), prefix, unit::rowIds);
     }
     int[] positions = new int[slice.to() - slice.from()];
     int count =
         withoutHidden(
             unit, positions, unit.visibleRows(snapshot, slice.from(), slice.to(), positions));
-    return count == 0
-        ? Batch.of(0)
-        : columns.read(unit.block(), unit.count(), unit::rowIds).select(positions, count);
+    if (count == 0) {
+      return Batch.of(0);
+    }
+    if (oversized) {
+      rest = inBatches(unit, Arrays.copyOf(positions, count));
+      return rest.next();
+    }
+    return columns.read(unit.block(), unit.count(), unit::rowIds).select(positions, count);
+  }
+
+  private long encodedBytes(ScanUnit unit) {
+    long bytes = 0;
+    for (int columnId : columns.ids()) {
+      bytes += columnId < 0 ? 0 : unit.encodedBytes(columnId);
+    }
+    return bytes;
+  }
+
+  /** Reads a block that an earlier release or a process with a larger heap wrote. */
+  private Iterator<Batch> inBatches(ScanUnit unit, int[] positions) {
+    RowBlock[] blocks = new RowBlock[positions.length];
+    Arrays.fill(blocks, unit.block());
+    return new LocatedRows(
+            Arrays.stream(positions).mapToLong(unit::rowId).toArray(), blocks, positions)
+        .split(columns).stream().map(rows -> rows.read(columns)).iterator();
   }
 
   private int withoutHidden(ScanUnit unit, int[] positions, int count) {

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -32,8 +33,6 @@ import org.slf4j.LoggerFactory;
  * what is marked "writer only"; everybody else reads, at any time, without locks.
  */
 public final class TableStore {
-  /** Bytes of values that a delta chunk takes before the next rows go to a new one. */
-  private static final long CHUNK_BYTES = 128L << 20;
 
   /** The part of the memory for new rows that is worth a file. */
   private static final int FILE_SHARE = 16;
@@ -130,13 +129,13 @@ public final class TableStore {
    * @return the first id
    */
   public long reserveRowIds(int count, long bytes) {
-    if (chunkBytes + bytes > CHUNK_BYTES) {
+    if (chunkBytes + bytes > Batch.TARGET_BYTES) {
       alignRowIds();
     }
     long first = nextRowId.getAndAdd(count);
-    boolean samePage =
-        TableContents.pageNumber(first) == TableContents.pageNumber(first + count - 1);
-    chunkBytes = samePage ? chunkBytes + bytes : bytes;
+    int rowsInChunk = DeltaPage.position(first + count);
+    chunkBytes =
+        rowsInChunk > count ? chunkBytes + bytes : bytes * rowsInChunk / Math.max(1, count);
     return first;
   }
 

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.InsertedRows;

@@ -14,6 +14,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import io.phenixdb.storage.type.DataType;
@@ -375,25 +376,33 @@ final class ForeignKeys {
     for (int i = 0; i < all.length; i++) {
       all[i] = i;
     }
-    Batch old = scope.rows().reader(child).fetch(users, users.length, all, new ScanStatistics());
+    RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
+    TableReader reader = scope.rows().reader(child);
+    for (long[] some : reader.batches(users, users.length, all, new ScanStatistics())) {
+      Batch rows =
+          withKey(child, reader.fetch(some, some.length, all, new ScanStatistics()), ordinals, key);
+      scope
+          .rows()
+          .update(change, some, change.hasRules() ? scope.rows().applyRules(change, rows) : rows);
+    }
+  }
+
+  private static Batch withKey(
+      TableDefinition child, Batch old, List<Integer> ordinals, ColumnVector @Nullable [] key) {
     ColumnVector[] changed = TransactionReader.columns(old);
     for (int i = 0; i < ordinals.size(); i++) {
       DataType type = child.columns().get(ordinals.get(i)).type();
       if (key == null) {
-        changed[ordinals.get(i)] = NullColumns.of(type, users.length);
+        changed[ordinals.get(i)] = NullColumns.of(type, old.size());
         continue;
       }
-      ColumnBuilder column = new ColumnBuilder(type, users.length);
-      for (int user = 0; user < users.length; user++) {
+      ColumnBuilder column = new ColumnBuilder(type, old.size());
+      for (int user = 0; user < old.size(); user++) {
         column.appendFrom(key[i], 0);
       }
       changed[ordinals.get(i)] = column.build();
     }
-    Batch rows = Batch.of(users.length, changed);
-    RowRules.Change change = new RowRules.Change(child, ordinals, toDefaults);
-    scope
-        .rows()
-        .update(change, users, change.hasRules() ? scope.rows().applyRules(change, rows) : rows);
+    return Batch.of(old.size(), changed);
   }
 
   /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */

@@ -1,7 +1,8 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.InsertedRows;
 import io.phenixdb.storage.effects.TableEffects;
@@ -88,12 +89,16 @@ final class HeapRoom {
   Reservation require(CommitEffects effects, LongFunction<@Nullable TableStore> tables) {
     long bytes = BESIDE_BYTES;
     for (TableEffects table : effects.tables()) {
+      long doubling = 0;
       for (InsertedRows rows : table.inserted()) {
         // Full chunks are taken over as they are, other rows are copied into arrays that double.
         if (!rows.isStored() && (!rows.lasting() || rows.count() < DeltaChunk.ROWS)) {
-          bytes += 4 * RowSizes.bytes(rows.rows());
+          long size = RowSizes.bytes(rows.rows());
+          bytes += size;
+          doubling += 3 * size;
         }
       }
+      bytes += Math.min(doubling, 6L * Batch.TARGET_BYTES); // One chunk grows at a time.
       TableStore store = tables.apply(table.tableId());
       if (store != null) {
         bytes += store.keys().growthBytes(table.insertedCount());

@@ -15,6 +15,7 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.type.DataType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table under a serializable transaction: notes what is read. Rows that are fetched were found by
@@ -83,6 +84,12 @@ final class RecordingReader implements TableReader {
   @Override
   public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
     return reader.fetch(rowIds, count, columns, statistics);
+  }
+
+  @Override
+  public int @Nullable [] rowSizes(
+      long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    return reader.rowSizes(rowIds, count, columns, statistics);
   }
 
   @Override

@@ -32,7 +32,6 @@ import java.util.stream.IntStream;
  * transaction's thread.
  */
 final class RowVersions {
-  private static final int ROWS_AT_ONCE = 4096;
 
   /** How far the clock of the machine that wrote a version may have been ahead of this one. */
   private static final long CLOCK_SKEW_MICROS = 60_000_000;
@@ -114,9 +113,10 @@ final class RowVersions {
 
   /** Copies rows that have just been deleted to the history. */
   void keep(long[] deleted) {
-    for (int from = 0; from < deleted.length; from += ROWS_AT_ONCE) {
-      long[] some =
-          Arrays.copyOfRange(deleted, from, Math.min(deleted.length, from + ROWS_AT_ONCE));
+    for (long[] some :
+        transaction
+            .reader(table)
+            .batches(deleted, deleted.length, ordinals, new ScanStatistics())) {
       Batch rows = fetch(some, some.length);
       LongColumn starts = (LongColumn) rows.column(start);
       int[] committed = new int[some.length];

@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -11,7 +12,6 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.ChunkFiles;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.HotBudget;
-import io.phenixdb.storage.delta.RowSizes;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.InsertedRows;
@@ -27,6 +27,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * than their part of the memory move into files, chunk by chunk.
  */
 final class TableWriteSet {
-  /** Bytes of values that a chunk takes before the next rows go to a new one. */
-  private static final long CHUNK_BYTES = 32L << 20;
 
   /** The part of the memory for new rows that those of one table may take. */
   private static final int MEMORY_SHARE = 4;
@@ -102,6 +101,16 @@ final class TableWriteSet {
     @Override
     public ColumnVector column(int columnId, DataType type, int rows) {
       return chunk.column(columnId, type, rows);
+    }
+
+    @Override
+    public IntUnaryOperator valueSizes(int columnId, DataType type) {
+      return chunk.valueSizes(columnId, type);
+    }
+
+    @Override
+    public boolean isResident(int[] columnIds) {
+      return chunk.stored() == null;
     }
 
     @Override
@@ -259,12 +268,12 @@ final class TableWriteSet {
       int room = DeltaChunk.ROWS - position(nextOrdinal);
       int to = Math.min(rows, from + room);
       long bytes = RowSizes.bytes(columns, from, to);
-      while (to > from + 1 && chunkBytes + bytes > CHUNK_BYTES) {
+      while (to > from + 1 && chunkBytes + bytes > Batch.TARGET_BYTES) {
         to = from + (to - from) / 2;
         bytes = RowSizes.bytes(columns, from, to);
       }
       boolean newChunk = position(nextOrdinal) == 0;
-      if (!newChunk && chunkBytes + bytes > CHUNK_BYTES) {
+      if (!newChunk && chunkBytes + bytes > Batch.TARGET_BYTES) {
         nextOrdinal = chunks.size() * DeltaChunk.ROWS;
         chunkBytes = 0;
         continue;

@@ -22,6 +22,7 @@ import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.report.TierUsage;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
@@ -31,6 +32,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -441,8 +443,21 @@ final class TransactionReader implements TableReader, LongPredicate {
     return fetch(rowIds, count, columns, statistics, false);
   }
 
-  private Batch fetch(
-      long[] rowIds, int count, int[] columns, ScanStatistics statistics, boolean recorded) {
+  @Override
+  public int @Nullable [] rowSizes(
+      long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+    ColumnSelection selection = ColumnSelection.of(table, columns);
+    if (selection.fitsInBatch(count)) {
+      return null;
+    }
+    LocatedRows rows = locate(rowIds, count);
+    RowBlock cold = cold(rows.blocks(), count);
+    return cold == null
+        ? rows.sizes(selection)
+        : readCold(cold, statistics, () -> rows.sizes(selection));
+  }
+
+  private LocatedRows locate(long[] rowIds, int count) {
     transaction.checkActive();
     RowBlock[] blocks = new RowBlock[count];
     int[] offsets = new int[count];
@@ -460,24 +475,35 @@ final class TransactionReader implements TableReader, LongPredicate {
         throw new IllegalArgumentException("row " + rowId + " of " + table.name());
       }
     }
+    return new LocatedRows(rowIds, blocks, offsets);
+  }
+
+  private Batch fetch(
+      long[] rowIds, int count, int[] columns, ScanStatistics statistics, boolean recorded) {
+    LocatedRows rows = locate(rowIds, count);
+    RowBlock[] blocks = rows.blocks();
     countTiers(blocks, count, statistics);
     if (recorded) {
       transaction.traces().fetched(table.id(), rowIds, blocks, count);
     }
     ColumnSelection selection = ColumnSelection.of(table, columns);
     if (recorded && transaction.recorded()) {
-      selection.countReads(blocks, offsets, count);
+      selection.countReads(blocks, rows.offsets(), count);
     }
-    RowBlock cold = count == 0 ? null : cold(blocks, count);
-    if (cold == null) {
-      return selection.gather(blocks, offsets, rowIds, count);
-    }
+    RowBlock cold = cold(blocks, count);
+    return cold == null
+        ? rows.read(selection)
+        : readCold(cold, statistics, () -> rows.read(selection));
+  }
+
+  /**
+   * Runs a read that can be cancelled while it waits for an object store, and counts its requests.
+   */
+  private static <T> T readCold(RowBlock cold, ScanStatistics statistics, Supplier<T> read) {
     RemoteUse before = cold.use();
-    Batch rows =
-        RemoteWait.checking(
-            statistics.check(), () -> selection.gather(blocks, offsets, rowIds, count));
+    T result = RemoteWait.checking(statistics.check(), read);
     statistics.add(cold.use().since(before));
-    return rows;
+    return result;
   }
 
   private static @Nullable RowBlock cold(RowBlock[] blocks, int count) {

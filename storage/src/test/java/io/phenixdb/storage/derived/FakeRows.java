@@ -144,6 +144,12 @@ final class FakeRows implements RowSource {
     }
 
     @Override
+    public int @Nullable [] rowSizes(
+        long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
+      return null;
+    }
+
+    @Override
     public Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {
       throw new UnsupportedOperationException();
     }

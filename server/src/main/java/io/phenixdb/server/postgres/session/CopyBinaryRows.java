@@ -30,6 +30,7 @@ final class CopyBinaryRows implements BatchCursor {
   private final Charset charset;
   private boolean begun;
   private boolean ended;
+  private long batchBytes;
 
   CopyBinaryRows(InputStream in, List<DataType> types, ValueConversion values, Charset charset) {
     this.charset = charset;
@@ -46,7 +47,8 @@ final class CopyBinaryRows implements BatchCursor {
         readHeader();
       }
       List<List<@Nullable Object>> rows = new ArrayList<>();
-      while (!ended && rows.size() < Batch.TARGET_ROWS) {
+      batchBytes = 0;
+      while (!ended && rows.size() < Batch.TARGET_ROWS && batchBytes < Batch.TARGET_BYTES) {
         List<@Nullable Object> row = readRow();
         if (row != null) {
           rows.add(row);
@@ -94,6 +96,7 @@ final class CopyBinaryRows implements BatchCursor {
 
   private @Nullable Object value(int length, DataType type) throws IOException {
     byte[] bytes = in.readNBytes(length);
+    batchBytes += length;
     if (bytes.length < length) {
       throw new EOFException();
     }
