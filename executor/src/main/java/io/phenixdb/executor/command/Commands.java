@@ -7,7 +7,6 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.statistics.SampledStatistics;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
@@ -176,11 +175,11 @@ public final class Commands implements CommandRunner {
         context.namedStatements().remove(deallocate.name());
         yield Outcome.DONE;
       }
-      case Command.SetOption option -> settings.change(option, option.name(), context);
+      case Command.SetOption _, Command.SetSchema _, Command.SetRole _ ->
+          SettingCommands.change(command, false, context);
       case Command.AlterSystem alter -> settings.alterSystem(alter, context);
       case Command.ShowOption option -> settings.show(option, context);
-      case Command.SetSchema set -> settings.change(set, SettingDefinition.SEARCH_PATH, context);
-      case Command.SetRole set -> settings.change(set, SettingDefinition.ROLE, context);
+
       case Command.SetLocal set -> settings.local(set, context);
       case Command.Listen listen -> {
         context.channels().listen(listen.channel());

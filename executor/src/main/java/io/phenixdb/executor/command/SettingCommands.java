@@ -28,35 +28,23 @@ public final class SettingCommands {
         : List.of(ResultRows.column(name.toLowerCase(Locale.ROOT), DataType.VARCHAR));
   }
 
-  /**
-   * A change that outlives the transaction.
-   *
-   * @param change SetOption, SetSchema or SetRole
-   */
-  Outcome change(Command change, String setting, CommandContext context) {
-    context.keepSetting(setting);
-    return change(change, context);
-  }
-
-  /** Runs SetOption, SetSchema or SetRole. */
-  public static Outcome change(Command change, CommandContext context) {
+  /** Runs SetOption, SetSchema or SetRole; a local change ends with the transaction. */
+  public static Outcome change(Command change, boolean local, CommandContext context) {
     switch (change) {
-      case Command.SetOption option -> set(option, context);
-      case Command.SetSchema set -> context.session().setSchema(set.schema());
-      case Command.SetRole set -> context.session().setRole(set.role());
+      case Command.SetOption option -> set(option, local, context);
+      case Command.SetSchema set -> context.setSchema(set.schema(), local);
+      case Command.SetRole set -> context.setOption(SettingDefinition.ROLE, set.role(), local);
       default -> throw new IllegalArgumentException("no change of a setting: " + change);
     }
     return Outcome.DONE;
   }
 
-  private static void set(Command.SetOption option, CommandContext context) {
+  private static void set(Command.SetOption option, boolean local, CommandContext context) {
     String value = option.value();
     if (value == null && option.name().equals("all")) {
       context.resetAll();
-    } else if (value == null || value.equalsIgnoreCase("default")) {
-      context.resetOption(option.name());
     } else {
-      context.session().setOption(option.name(), value);
+      context.setOption(option.name(), "default".equalsIgnoreCase(value) ? null : value, local);
     }
     context
         .engine()
@@ -76,7 +64,7 @@ public final class SettingCommands {
     if (!session.inTransaction()) {
       context.begin(null, null);
     }
-    return context.changeLocally(set.setting(), () -> change(set.change(), context));
+    return change(set.change(), true, context);
   }
 
   /** Not undone by a rollback, so it does not run where one may come. */
@@ -114,9 +102,11 @@ public final class SettingCommands {
           "DISCARD of temporary tables cannot run inside a transaction; end it first");
     }
     if (discard.rest()) {
-      context.session().setRole(null);
+      context.closeCursors();
+      context.setOption(SettingDefinition.ROLE, null, false);
       context.resetAll();
       context.channels().unlisten(null);
+      context.afterCommit(context.session().inbox()::clear);
       context.releaseLocks();
       context.namedStatements().remove(null);
     }

@@ -17,9 +17,7 @@ final class TransactionCommands {
   static Outcome begin(Command.Begin begin, CommandContext context) {
     Outcome outcome = context.begin(begin.isolation(), begin.readOnly());
     if (begin.deferrable()) {
-      String name = SettingDefinition.TRANSACTION_DEFERRABLE;
-      context.changeLocally(
-          name, () -> SettingCommands.change(new Command.SetOption(name, "on"), context));
+      context.setOption(SettingDefinition.TRANSACTION_DEFERRABLE, "on", true);
     }
     return outcome;
   }

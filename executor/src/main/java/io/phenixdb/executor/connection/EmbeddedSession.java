@@ -11,12 +11,13 @@ import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.transaction.TransactionMachine;
+import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -41,14 +42,15 @@ import org.jspecify.annotations.Nullable;
  * from changing threads; fetching rows takes no lock. What other threads may see is volatile or
  * concurrent.
  */
-public final class EmbeddedSession implements PreparingSession, SessionInfo {
+public final class EmbeddedSession implements TransactionalSession, SessionInfo {
   private final long id;
   private final String user;
   private final SessionToken token;
   private final SessionRole role;
   private final SessionSchemas schemas;
   private final LeaderRequirement leader;
-  private final LocalSettings localSettings;
+  private final SettingChanges changes;
+  private final TransactionMachine machine;
   private final long connectedMillis;
   private final SessionServices services;
   private final SessionSettings settings;
@@ -101,11 +103,11 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     this.onClose = onClose;
     this.id = services.registry().newId();
     this.connectedMillis = services.clock().millis();
-    TransactionEffects effects = new TransactionEffects(services.registry().channels());
-    this.channels = new SessionSubscriptions(services.registry().channels(), effects, id);
+    this.machine = new TransactionMachine(services.registry().channels(), lock);
+    this.channels = new SessionSubscriptions(services.registry().channels(), machine.effects(), id);
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions =
-        new TransactionScope(services, id, temporaryTables::endTransaction, effects);
+        new TransactionScope(services, id, temporaryTables::endTransaction, machine);
     this.locks =
         new SessionLocks(
             services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
@@ -117,7 +119,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     this.routines = new RoutineCache(services.planner(), services.runner(), preparer.statistics());
     this.role = new SessionRole(identity, preparer, this::catalog, this::renewView);
     this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
-    this.localSettings = new LocalSettings(this, effects, services.engine());
+    this.changes = new SettingChanges(this, machine.effects());
     this.options = new SessionOptions(this, services, settings, transactions, preparer);
     this.view = newView();
     this.recorder = new StatementRecorder(this, services.registry().history());
@@ -168,8 +170,13 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
     return settings;
   }
 
-  LocalSettings localSettings() {
-    return localSettings;
+  SettingChanges changes() {
+    return changes;
+  }
+
+  @Override
+  public TransactionMachine transaction() {
+    return machine;
   }
 
   LeaderRequirement leader() {
@@ -313,7 +320,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
   }
 
   @Override
-  public PreparedStatement prepare(String sql, Preparation how) {
+  public PreparedStatement plan(String sql, Preparation how) {
     return locked(() -> {
       try {
         transactions.catchUp(); // For the catalog.
@@ -362,9 +369,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public void rollback() {
-    locked(() -> {
-      transactions.rollback();
-    });
+    locked(transactions::rollback);
   }
 
   @Override
@@ -384,7 +389,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public void releaseSavepoint(String name) {
-    locked(() -> transactions.release(name));
+    locked(() -> machine.release(name));
   }
 
   @Override
@@ -395,7 +400,8 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
   @Override
   public void setIsolation(IsolationLevel isolation) {
     locked(() -> transactions.requireCanBecome(isolation));
-    setIsolation(isolation, true);
+    changes.permanently(
+        SettingDefinition.DEFAULT_TRANSACTION_ISOLATION, () -> setIsolation(isolation, true));
   }
 
   SessionSubscriptions channels() {
@@ -422,7 +428,8 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
   @Override
   public void setReadOnly(boolean readOnly) {
     locked(() -> transactions.requireCanBecomeReadOnly(readOnly));
-    setReadOnly(readOnly, true);
+    changes.permanently(
+        SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY, () -> setReadOnly(readOnly, true));
   }
 
   void setReadOnly(boolean readOnly, boolean ofSession) {
@@ -436,7 +443,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public void setSchema(String name) {
-    locked(() -> schemas.setSchema(name));
+    changes.permanently(SettingDefinition.SEARCH_PATH, () -> schemas.setSchema(name));
   }
 
   @Override
@@ -451,7 +458,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public void setRole(@Nullable String name) {
-    locked(() -> role.set(name));
+    changes.permanently(SettingDefinition.ROLE, () -> role.set(name));
   }
 
   @Override
@@ -461,7 +468,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
 
   @Override
   public void setOption(String name, String value) {
-    options.set(name, value);
+    changes.setBetweenStatements(name, value);
   }
 
   @Override
@@ -581,7 +588,7 @@ public final class EmbeddedSession implements PreparingSession, SessionInfo {
         return;
       }
       try {
-        transactions.close(); // puts back what SET LOCAL has changed, which takes an open session
+        transactions.close();
       } finally {
         closed = true;
       }

@@ -13,12 +13,16 @@ final class LeaderRequirement {
     this.engine = engine;
   }
 
-  /** Turns the requirement on or off; 25006 when this node does not meet it. */
-  void set(boolean wanted) {
-    if (wanted && !engine.mayWrite()) {
+  /** Raises 25006 unless this node meets the requirement. */
+  void requireLeading() {
+    if (!engine.mayWrite()) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION, "this node does not lead the cluster; try the others");
     }
+  }
+
+  /** Turns the requirement on or off. */
+  void set(boolean wanted) {
     required = wanted;
   }
 

@@ -6,6 +6,8 @@ import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.session.ExportedSnapshots;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -66,7 +68,15 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public String change(String setting, @Nullable String value, boolean local) {
-    return session.localSettings().setConfig(setting, value, local);
+    String name = SettingDefinition.nameOf(setting);
+    return session.locked(() -> {
+      session.changes().set(name, value, local);
+      services
+          .engine()
+          .journal()
+          .audit("SETTING", session.user(), SecretMasking.ofSetting("SET", name, value));
+      return session.options().valueOf(name);
+    });
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {

@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
@@ -19,7 +20,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The session as the command that it runs sees it. Confined to the session. */
@@ -116,10 +116,20 @@ final class SessionCommandContext implements CommandContext {
   public void setTransaction(
       @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean ofSession) {
     if (isolation != null) {
-      session.setIsolation(isolation, ofSession);
+      session
+          .changes()
+          .record(
+              SettingDefinition.TRANSACTION_ISOLATION,
+              false,
+              () -> session.setIsolation(isolation, ofSession));
     }
     if (readOnly != null) {
-      session.setReadOnly(readOnly, ofSession);
+      session
+          .changes()
+          .record(
+              SettingDefinition.TRANSACTION_READ_ONLY,
+              false,
+              () -> session.setReadOnly(readOnly, ofSession));
     }
   }
 
@@ -141,23 +151,25 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
-  public void keepSetting(String setting) {
-    session.localSettings().keep(setting);
+  public void setOption(String name, @Nullable String value, boolean local) {
+    session.changes().set(name, value, local);
   }
 
   @Override
-  public <T> T changeLocally(String setting, Supplier<T> change) {
-    return session.localSettings().change(setting, change);
+  public void setSchema(String schema, boolean local) {
+    session
+        .changes()
+        .record(SettingDefinition.SEARCH_PATH, local, () -> session.schemas().setSchema(schema));
   }
 
   @Override
-  public void resetOption(String name) {
-    session.options().reset(name);
+  public void closeCursors() {
+    session.transaction().cursors().closeAll();
   }
 
   @Override
   public void resetAll() {
-    session.options().resetAll();
+    session.changes().resetAll();
   }
 
   @Override

@@ -14,6 +14,7 @@ public final class SessionMobility {
    */
   public static boolean canMove(EmbeddedSession session) {
     return !session.inTransaction()
+        && session.transaction().cursors().isEmpty()
         && session.token().isUnchecked()
         && !LeaderNeed.isBoundToNode(session);
   }
@@ -22,8 +23,8 @@ public final class SessionMobility {
   public record Planned(PlannedStatement statement, Catalog catalog) {}
 
   /**
-   * The plan of a statement of an {@link EmbeddedSession}; null if the statement is closed or
-   * deferred.
+   * The plan of a statement of an {@link EmbeddedSession}; null if the statement is closed,
+   * deferred or about a cursor.
    */
   public static @Nullable Planned planned(PreparedStatement statement) {
     PreparedPlan plan = statement instanceof EmbeddedStatement own ? own.openPlan() : null;

@@ -10,6 +10,7 @@ import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -107,7 +108,7 @@ final class SessionOptions {
     };
   }
 
-  void set(String name, String value) {
+  private void set(String name, String value) {
     SettingDefinition setting = own(name);
     String complete =
         switch (setting.name()) {
@@ -125,34 +126,44 @@ final class SessionOptions {
     posixOffsets = true;
   }
 
+  /** Whether the client came through the PostgreSQL port. */
+  boolean isPostgresClient() {
+    return posixOffsets;
+  }
+
   void reset(String name) {
     apply(own(name), null);
   }
 
-  /** What puts a setting back to how it is now. */
+  /** The setting whose value may outlast the transaction when a setting is changed. */
+  static String storedAs(String name) {
+    return switch (name) {
+      case SettingDefinition.TRANSACTION_ISOLATION ->
+          SettingDefinition.DEFAULT_TRANSACTION_ISOLATION;
+      case SettingDefinition.TRANSACTION_READ_ONLY ->
+          SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY;
+      default -> name;
+    };
+  }
+
+  /** Returns what restores a setting's current value. That checks nothing, so it cannot fail. */
   Runnable restorer(String name) {
-    if (name.equals(SettingDefinition.ROLE)) {
-      String role = session.role();
-      return () -> session.setRole(role);
-    }
-    SettingDefinition setting = own(name);
-    String value =
-        switch (setting.name()) {
-          case SettingDefinition.SYNCHRONOUS_COMMIT -> ownDurability ? get(name) : null;
-          case SettingDefinition.SEARCH_PATH,
-              SettingDefinition.AUTOCOMMIT,
-              SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
-              SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
-              get(name);
-          default -> settings.own(setting);
-        };
-    return switch (setting.name()) {
-      // They end with the transaction by themselves, or not before the session.
-      case SettingDefinition.TRANSACTION_ISOLATION,
-          SettingDefinition.TRANSACTION_READ_ONLY,
-          SettingDefinition.ENABLE_EXTERNAL_ACCESS ->
-          () -> {};
-      default -> () -> apply(setting, value);
+    return switch (name) {
+      case SettingDefinition.ROLE -> session.roles().restorer();
+      case SettingDefinition.SEARCH_PATH -> session.schemas().restorer();
+      case SettingDefinition.AUTOCOMMIT,
+          SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
+          SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
+          transactions.restorerOfDefault(name);
+      case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> () -> {}; // It stays off.
+      default -> {
+        SettingDefinition setting = own(name);
+        String value =
+            name.equals(SettingDefinition.SYNCHRONOUS_COMMIT) && ownDurability
+                ? synchronousCommit()
+                : settings.own(setting);
+        yield () -> store(setting, value);
+      }
     };
   }
 
@@ -196,7 +207,7 @@ final class SessionOptions {
   /** Changes a setting or the role; null for the default. */
   void change(String name, @Nullable String value) {
     if (name.equals(SettingDefinition.ROLE)) {
-      session.setRole(value == null || value.equals("none") ? null : value);
+      session.roles().set(value == null || value.equals("none") ? null : value);
     } else if (value == null) {
       reset(name);
     } else {
@@ -204,9 +215,10 @@ final class SessionOptions {
     }
   }
 
-  /** Resets what differs from its default, but for the transaction that is open. */
-  void resetAll() {
-    settings.forgetThoseOfApplications();
+  /** The settings that RESET ALL changes. */
+  List<String> resettable() {
+    List<String> names = new ArrayList<>(settings.own().keySet());
+    names.removeIf(name -> !SettingDefinition.isOfApplication(name));
     for (SettingDefinition setting : SettingDefinition.all().values()) {
       boolean stays =
           switch (setting.name()) {
@@ -218,9 +230,10 @@ final class SessionOptions {
             default -> false;
           };
       if (!stays && !get(setting.name()).equals(defaultOf(setting))) {
-        apply(setting, null);
+        names.add(setting.name());
       }
     }
+    return names;
   }
 
   private String defaultOf(SettingDefinition setting) {
@@ -247,77 +260,90 @@ final class SessionOptions {
   }
 
   /**
-   * Puts a value in force.
+   * Checks a value and puts it in force.
    *
    * @param canonical null for the default
    */
   private void apply(SettingDefinition setting, @Nullable String canonical) {
     String value = canonical == null ? defaultOf(setting) : canonical;
+    boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> setSearchPath(SearchPath.parse(value));
-      case SettingDefinition.AUTOCOMMIT -> session.setAutoCommit(value.equals("on"));
-      case SettingDefinition.REPLICATION_ROLE ->
-          session.locked(() -> {
-            boolean unchecked = value.equals(SettingDefinition.REPLICA);
-            if (unchecked
-                && (!session.roles().isSuperuser() || session.identity().limits().isNarrowed())) {
-              throw new DatabaseException(
-                  SqlState.INSUFFICIENT_PRIVILEGE,
-                  "only a superuser may leave foreign keys unchecked");
-            }
-            transactions.setForeignKeys(!unchecked);
-            settings.set(setting, canonical);
-          });
-      case SettingDefinition.ENABLE_EXTERNAL_ACCESS ->
-          session.locked(() -> {
-            if (value.equals("off")) {
-              preparer.endExternalAccess();
-            } else if (get(setting.name()).equals("off")) {
-              throw new DatabaseException(
-                  SqlState.CANNOT_CHANGE_SETTING,
-                  setting.name() + " stays off until the session ends; connect again");
-            }
-            settings.set(setting, canonical);
-          });
-      case SettingDefinition.READ_CONSISTENCY ->
-          session.locked(() -> {
-            transactions.setLatest(value.equals(SettingDefinition.LINEARIZABLE));
-            settings.set(setting, canonical);
-          });
-      case SettingDefinition.MAX_STALENESS ->
-          session.locked(() -> {
-            transactions.setStaleMillis(Long.parseLong(value));
-            settings.set(setting, canonical);
-          });
-      case SettingDefinition.REQUIRE_LEADER -> {
-        session.leader().set(value.equals("on"));
-        session.locked(() -> settings.set(setting, canonical));
-      }
+      case SettingDefinition.AUTOCOMMIT -> session.setAutoCommit(on);
       case SettingDefinition.TRANSACTION_ISOLATION ->
           session.setIsolation(IsolationNames.parse(value), false);
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
           session.setIsolation(IsolationNames.parse(value), true);
-      case SettingDefinition.TRANSACTION_READ_ONLY -> session.setReadOnly(value.equals("on"));
-      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
-          session.setReadOnly(value.equals("on"), true);
-      case SettingDefinition.SYNCHRONOUS_COMMIT ->
-          session.locked(() -> {
-            ownDurability = canonical != null;
-            setDurability(value);
-          });
+      case SettingDefinition.TRANSACTION_READ_ONLY -> {
+        boolean ofSession = !isPostgresClient() || !transactions.isOpen();
+        if (ofSession) {
+          transactions.requireCanBecomeReadOnly(on);
+        }
+        session.setReadOnly(on, ofSession);
+      }
+      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> session.setReadOnly(on, true);
       default ->
           session.locked(() -> {
-            settings.set(setting, canonical);
-            if (setting.name().equals(SettingDefinition.ENABLE_REWRITES)) {
-              preparer.setRewrites(value.equals("on"));
-            } else if (setting.name().equals(SettingDefinition.ROW_SECURITY)) {
-              preparer.setRowSecurity(value.equals("on"));
-            } else if (setting.name().equals(SettingDefinition.CATALOG_NAMES)) {
-              preparer.setPostgresNames(value.equals(SettingDefinition.POSTGRESQL_NAMES));
-            }
-            session.showSettings();
+            requireAllowed(setting, value);
+            store(setting, canonical);
           });
     }
+  }
+
+  private void requireAllowed(SettingDefinition setting, String value) {
+    switch (setting.name()) {
+      case SettingDefinition.REPLICATION_ROLE -> {
+        if (value.equals(SettingDefinition.REPLICA)
+            && (!session.roles().isSuperuser() || session.identity().limits().isNarrowed())) {
+          throw new DatabaseException(
+              SqlState.INSUFFICIENT_PRIVILEGE, "only a superuser may leave foreign keys unchecked");
+        }
+      }
+      case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> {
+        if (value.equals("on") && get(setting).equals("off")) {
+          throw new DatabaseException(
+              SqlState.CANNOT_CHANGE_SETTING,
+              setting.name() + " stays off until the session ends; connect again");
+        }
+      }
+      case SettingDefinition.REQUIRE_LEADER -> {
+        if (value.equals("on")) {
+          session.leader().requireLeading();
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** Stores a value, or null for the default, and passes it to the part that acts on it. */
+  private void store(SettingDefinition setting, @Nullable String canonical) {
+    String value = canonical == null ? defaultOf(setting) : canonical;
+    if (setting.name().equals(SettingDefinition.SYNCHRONOUS_COMMIT)) {
+      ownDurability = canonical != null;
+      setDurability(value);
+      return;
+    }
+    settings.set(setting, canonical);
+    boolean on = value.equals("on");
+    switch (setting.name()) {
+      case SettingDefinition.REPLICATION_ROLE ->
+          transactions.setForeignKeys(!value.equals(SettingDefinition.REPLICA));
+      case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> {
+        if (!on) {
+          preparer.endExternalAccess();
+        }
+      }
+      case SettingDefinition.READ_CONSISTENCY ->
+          transactions.setLatest(value.equals(SettingDefinition.LINEARIZABLE));
+      case SettingDefinition.MAX_STALENESS -> transactions.setStaleMillis(Long.parseLong(value));
+      case SettingDefinition.REQUIRE_LEADER -> session.leader().set(on);
+      case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
+      case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
+      case SettingDefinition.CATALOG_NAMES ->
+          preparer.setPostgresNames(value.equals(SettingDefinition.POSTGRESQL_NAMES));
+      default -> {}
+    }
+    session.showSettings();
   }
 
   /** PostgreSQL's clients may name a schema that they create later. */

@@ -20,6 +20,9 @@ final class SessionRole {
   private final Runnable onChange;
   private volatile String current;
 
+  /** The role outside of SECURITY DEFINER functions. */
+  private String chosen;
+
   /** Whether a SECURITY DEFINER function runs. */
   private boolean acting;
 
@@ -28,6 +31,7 @@ final class SessionRole {
     this.user = identity.user();
     this.hasToken = identity.token() != null;
     this.current = user;
+    this.chosen = user;
     this.preparer = preparer;
     this.catalog = catalog;
     this.onChange = onChange;
@@ -70,8 +74,21 @@ final class SessionRole {
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: user " + user + " is no member of role " + wanted);
     }
-    current = wanted;
-    preparer.setUser(wanted);
+    choose(wanted);
+  }
+
+  /** Returns what restores the role of now, even if it has been dropped or revoked by then. */
+  Runnable restorer() {
+    String before = chosen;
+    return () -> choose(before);
+  }
+
+  private void choose(String name) {
+    chosen = name;
+    if (!acting) {
+      current = name;
+    }
+    preparer.setUser(current);
     onChange.run();
   }
 
@@ -80,7 +97,7 @@ final class SessionRole {
     String before = current;
     boolean wasActing = acting;
     act(owner, true);
-    return () -> act(before, wasActing);
+    return () -> act(wasActing ? before : chosen, wasActing);
   }
 
   private void act(String name, boolean ofDefiner) {

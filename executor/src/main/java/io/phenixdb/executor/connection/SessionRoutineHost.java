@@ -75,9 +75,7 @@ final class SessionRoutineHost implements RoutineHost {
     Command command = (Command) planned;
     if (command instanceof Command.SetLocal set && !session.inTransaction()) {
       // The statement's own transaction is the one that the setting lasts for.
-      return session
-          .localSettings()
-          .change(set.setting(), () -> SettingCommands.change(set.change(), context));
+      return SettingCommands.change(set.change(), true, context);
     }
     boolean ofSession =
         command instanceof Command.SetOption
@@ -147,12 +145,7 @@ final class SessionRoutineHost implements RoutineHost {
       if (user != null) {
         restorers.push(session.roles().actAs(user));
       }
-      settings.forEach((name, value) -> {
-        String setting = SettingDefinition.nameOf(name);
-        Runnable restorer = session.options().restorer(setting);
-        session.options().change(setting, value);
-        restorers.push(restorer);
-      });
+      settings.forEach((name, value) -> restorers.push(session.changes().forRoutine(name, value)));
       return work.get();
     } finally {
       restorers.forEach(Runnable::run);

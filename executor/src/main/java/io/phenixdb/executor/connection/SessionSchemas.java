@@ -71,6 +71,15 @@ final class SessionSchemas {
     resolve();
   }
 
+  /** Returns what restores the path of now, whether or not its schemas exist by then. */
+  Runnable restorer() {
+    SearchPath before = path;
+    return () -> {
+      path = before;
+      resolve();
+    };
+  }
+
   private static DatabaseException missing(String name) {
     return new DatabaseException(SqlState.INVALID_SCHEMA_NAME, "there is no schema '" + name + "'");
   }

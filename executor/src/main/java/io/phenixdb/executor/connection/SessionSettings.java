@@ -52,11 +52,6 @@ final class SessionSettings {
     return value == null ? defaults.get(setting) : value;
   }
 
-  void forgetThoseOfApplications() {
-    own.keySet().removeIf(SettingDefinition::isOfApplication);
-    own.putAll(pinned);
-  }
-
   /** A copy of all that the session has SET. */
   Map<String, String> own() {
     return new TreeMap<>(own);

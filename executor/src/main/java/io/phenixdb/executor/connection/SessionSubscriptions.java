@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.notification.Channels;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.notification.Notification;
+import io.phenixdb.executor.transaction.TransactionEffects;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -297,7 +297,7 @@ final class StatementExecutor {
         plan.body() instanceof CommandBody command
             && command.placement() == CommandRunner.Placement.OUTSIDE;
     if (outside) {
-      return StatementUnit.none();
+      return StatementUnit.none(transactions);
     }
     boolean writes =
         plan.writes()

@@ -13,17 +13,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatementUnit {
   private final @Nullable Transaction transaction;
-  private final @Nullable TransactionScope scope;
+  private final TransactionScope scope;
   private final boolean own;
   private final boolean writes;
   private final int position;
   private final int effects;
+  private final long call;
   private final Consumer<Transaction> lastStep;
   private boolean ended;
 
   private StatementUnit(
       @Nullable Transaction transaction,
-      @Nullable TransactionScope scope,
+      TransactionScope scope,
       boolean own,
       boolean writes,
       int position,
@@ -34,12 +35,13 @@ final class StatementUnit {
     this.own = own;
     this.writes = writes;
     this.position = position;
-    this.effects = scope == null ? 0 : scope.effects();
+    this.effects = scope.effects();
+    this.call = scope.nextCall();
   }
 
   /** No transaction at all: for commands that run beside transactions. */
-  static StatementUnit none() {
-    return new StatementUnit(null, null, true, false, 0, transaction -> {});
+  static StatementUnit none(TransactionScope scope) {
+    return new StatementUnit(null, scope, true, false, 0, transaction -> {});
   }
 
   /**
@@ -75,13 +77,13 @@ final class StatementUnit {
   }
 
   void bind(TransactionBound result) {
-    if (scope != null && !own) {
+    if (!own) {
       scope.bind(result);
     }
   }
 
   void unbind(TransactionBound result) {
-    if (scope != null && !own) {
+    if (!own) {
       scope.unbind(result);
     }
   }
@@ -96,15 +98,16 @@ final class StatementUnit {
       return;
     }
     ended = true;
-    if (own && transaction != null) {
+    if (own) {
+      boolean committed = false;
       try (transaction) {
         if (writes) {
-          lastStep.accept(transaction);
-          transaction.commit(wait);
+          lastStep.accept(transaction());
+          transaction().commit(wait);
         }
-      }
-      if (scope != null) {
-        scope.ended(true);
+        committed = true;
+      } finally {
+        scope.ended(committed);
       }
     }
   }
@@ -122,19 +125,22 @@ final class StatementUnit {
       return;
     }
     ended = true;
-    if (transaction == null || scope == null) {
-      return;
-    }
-    if (own && writes && lostRace) {
+    if (transaction == null) {
+      scope.ended(false);
+    } else if (own && writes && lostRace) {
       scope.keep(transaction);
       scope.ended(false);
     } else if (own) {
       transaction.rollback();
       scope.ended(false);
-    } else if (writes && !keepSteps && scope.open() == transaction) {
-      // A query is not undone: others may have written while its rows were being fetched.
-      transaction.rollbackTo(position);
-      scope.undoEffects(effects);
+    } else if (!keepSteps && scope.open() == transaction) {
+      if (writes) {
+        transaction.rollbackTo(position);
+      }
+      // Other statements may have run while the rows of a query were being fetched.
+      if (writes || scope.isLatest(call)) {
+        scope.undoEffects(effects);
+      }
     }
   }
 }

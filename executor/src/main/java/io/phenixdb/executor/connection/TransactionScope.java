@@ -1,6 +1,10 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.ExportedSnapshots;
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.transaction.TransactionEffects;
+import io.phenixdb.executor.transaction.TransactionMachine;
+import io.phenixdb.executor.transaction.TransactionState;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -9,22 +13,19 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction state of a session. Confined to the session.
+ * The storage transactions of a session on this node. It begins and ends them, and reports that to
+ * the session's {@link TransactionMachine}. Confined to the session.
  *
- * <p>States: no transaction; an open one, begun by BEGIN or by the first statement without
- * auto-commit; one that has lost a race against another transaction, of which nothing is left and
- * which takes nothing but its end. With auto-commit and no open transaction each statement gets one
- * of its own, which is not kept here: several results may then be open at once, each with its
- * snapshot.
+ * <p>With auto-commit and no open transaction each statement gets one of its own, which is not kept
+ * here: several results may then be open at once, each with its snapshot.
  */
 final class TransactionScope {
   private final StorageEngine engine;
@@ -32,7 +33,7 @@ final class TransactionScope {
   private final long sessionId;
   private final Consumer<Transaction> lastStep;
   private final TransactionEffects effects;
-  private final Deque<Mark> savepoints = new ArrayDeque<>();
+  private final TransactionMachine machine;
   private final List<TransactionBound> bound = new ArrayList<>();
 
   /** Results that have outlived their transactions. */
@@ -43,8 +44,8 @@ final class TransactionScope {
   /** When the open transaction began. The threads of its statements read it. */
   private volatile @Nullable Instant start;
 
-  /** Why the transaction is lost that the client still believes to be open. */
-  private @Nullable DatabaseException lost;
+  /** Counts statements and savepoint calls, to tell whether a statement is the latest. */
+  private long calls;
 
   /** The transaction of a single statement that is about to run again, with its locks. */
   private @Nullable Transaction kept;
@@ -71,14 +72,14 @@ final class TransactionScope {
    * No transaction yet.
    *
    * @param lastStep done in each transaction that may write, right before it commits
-   * @param effects what else the end of a transaction does
    */
   TransactionScope(
       SessionServices services,
       long sessionId,
       Consumer<Transaction> lastStep,
-      TransactionEffects effects) {
-    this.effects = effects;
+      TransactionMachine machine) {
+    this.machine = machine;
+    this.effects = machine.effects();
     this.engine = services.engine();
     this.clock = services.clock();
     this.sessionId = sessionId;
@@ -93,8 +94,6 @@ final class TransactionScope {
     /** The transaction was rolled back, or the session ends: it ends too. */
     void transactionEnded();
   }
-
-  private record Mark(String name, int position, int effects) {}
 
   boolean autoCommit() {
     return autoCommit;
@@ -118,6 +117,21 @@ final class TransactionScope {
     return readOnly;
   }
 
+  /**
+   * Returns what restores one of the defaults of new transactions, without touching the open one.
+   */
+  Runnable restorerOfDefault(String setting) {
+    IsolationLevel level = isolation;
+    boolean onlyRead = readOnly;
+    boolean commits = autoCommit;
+    return switch (setting) {
+      case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION -> () -> isolation = level;
+      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> () -> readOnly = onlyRead;
+      case SettingDefinition.AUTOCOMMIT -> () -> autoCommit = commits;
+      default -> throw new IllegalArgumentException(setting);
+    };
+  }
+
   @Nullable Transaction open() {
     return open;
   }
@@ -128,7 +142,7 @@ final class TransactionScope {
 
   /** Whether the client has a transaction to end. */
   boolean isOpen() {
-    return open != null || lost != null;
+    return open != null || machine.conflict() != null;
   }
 
   /** Whether the next statement is a transaction of its own. */
@@ -149,7 +163,7 @@ final class TransactionScope {
    * @param writes whether it may write: 25006 in a read-only transaction
    */
   StatementUnit begin(boolean writes) {
-    requireNotLost();
+    machine.requireNotAborted();
     statementMarks.clear();
     Transaction transaction = open;
     if (transaction == null && autoCommit) {
@@ -191,7 +205,7 @@ final class TransactionScope {
 
   /** Begins a step that reads in the open transaction, if there is one. */
   @Nullable Transaction startRead() {
-    requireNotLost();
+    machine.requireNotAborted();
     Transaction transaction = open;
     if (transaction != null) {
       startStatement(transaction);
@@ -240,7 +254,7 @@ final class TransactionScope {
     if (transaction.isolation().hasStatementSnapshots()) {
       return true;
     }
-    if (steps > 1 || !savepoints.isEmpty()) {
+    if (steps > 1 || machine.savepointPositions().findAny().isPresent()) {
       return false;
     }
     transaction.startAgain();
@@ -258,24 +272,13 @@ final class TransactionScope {
             || failure.state() == SqlState.DEADLOCK_DETECTED;
     if (race && open != null) {
       discard();
-      lost = failure;
-    }
-  }
-
-  private void requireNotLost() {
-    if (lost != null) {
-      throw new DatabaseException(
-          SqlState.IN_FAILED_TRANSACTION,
-          "this transaction has been rolled back, because "
-              + lost.getMessage()
-              + ". End it with ROLLBACK first",
-          lost);
+      machine.rolledBackBy(failure);
     }
   }
 
   /** Opens a transaction explicitly; false when one is open already and stays as it is. */
   boolean beginExplicit(@Nullable IsolationLevel level, @Nullable Boolean onlyRead) {
-    requireNotLost();
+    machine.requireNotAborted();
     if (open != null && steps > 0) {
       if (level != null || onlyRead != null) {
         throw new DatabaseException(
@@ -283,10 +286,12 @@ final class TransactionScope {
             "a transaction is open and has been used: COMMIT or ROLLBACK before BEGIN with"
                 + " properties of its own");
       }
-      return false;
+      boolean implicit = machine.state() == TransactionState.IMPLICIT;
+      machine.begin();
+      return implicit;
     }
-    discard();
     openNew(level == null ? isolation : level, onlyRead == null ? readOnly : onlyRead);
+    machine.begin();
     return true;
   }
 
@@ -296,7 +301,6 @@ final class TransactionScope {
     if (transaction != null && transaction.isolation() != level && !keepsOwn(ofSession)) {
       requireUnused("the isolation level");
       boolean onlyRead = transaction.readOnly();
-      discard();
       openNew(level, onlyRead);
     }
     if (ofSession || transaction == null) {
@@ -306,7 +310,7 @@ final class TransactionScope {
 
   /** Gives the open transaction, which must be unused, an exported snapshot. */
   void importSnapshot(ExportedSnapshots snapshots, String id) {
-    requireNotLost();
+    machine.requireNotAborted();
     if (eachCommits()) {
       throw new DatabaseException(
           SqlState.NO_ACTIVE_TRANSACTION,
@@ -315,7 +319,7 @@ final class TransactionScope {
     requireUnused("the snapshot");
     IsolationLevel level = isolation();
     boolean onlyRead = readOnly();
-    discard(); // It may be older than the snapshot.
+    // The open one may be older than the snapshot.
     snapshots.importInto(engine, openNew(level, onlyRead), id);
     steps++; // The next statement is not the first, so it never restarts with a newer snapshot.
   }
@@ -336,7 +340,6 @@ final class TransactionScope {
     if (transaction != null && readOnly() != onlyRead && !keepsOwn(ofSession)) {
       requireUnused("read only");
       IsolationLevel level = transaction.isolation();
-      discard();
       openNew(level, onlyRead);
     }
     if (ofSession) {
@@ -375,8 +378,22 @@ final class TransactionScope {
     }
   }
 
+  /** Opens a storage transaction, in place of an unused one if there is one. */
   private Transaction openNew(IsolationLevel level, boolean onlyRead) {
-    Transaction transaction = beginNew(level, onlyRead);
+    boolean replaces = open != null;
+    discard();
+    Transaction transaction;
+    try {
+      transaction = beginNew(level, onlyRead);
+    } catch (DatabaseException failure) {
+      if (replaces) {
+        machine.rolledBackBy(failure);
+      }
+      throw failure;
+    }
+    if (!replaces) {
+      machine.begin();
+    }
     open = transaction;
     steps = 0;
     start = clock.instant();
@@ -458,10 +475,9 @@ final class TransactionScope {
 
   /** Commits the open transaction, if any; whatever happens it has ended. */
   boolean commit() {
-    DatabaseException race = lost;
+    DatabaseException race = machine.conflict();
     if (race != null) {
-      lost = null;
-      effects.end(false);
+      machine.end(false);
       throw new DatabaseException(
           race.state(),
           "nothing was committed: the transaction had been rolled back, because "
@@ -472,10 +488,10 @@ final class TransactionScope {
     if (transaction == null) {
       return false;
     }
-    List<TransactionBound> outliving = List.copyOf(bound);
-    outliving.forEach(TransactionBound::transactionCommits);
     boolean committed = false;
     try (transaction) {
+      machine.cursors().closeUnlessHeld();
+      List.copyOf(bound).forEach(TransactionBound::transactionCommits);
       if (!transaction.readOnly()) {
         lastStep.accept(transaction);
       }
@@ -485,18 +501,15 @@ final class TransactionScope {
       bound.clear();
     } finally {
       end();
-      effects.end(committed);
+      machine.end(committed);
     }
     return true;
   }
 
   /** Rolls the open transaction back, if any. */
-  boolean rollback() {
-    boolean existed = isOpen();
-    lost = null;
+  void rollback() {
     discard();
-    effects.end(false);
-    return existed;
+    machine.end(false);
   }
 
   /** Has a step taken when the transaction has committed. */
@@ -523,7 +536,17 @@ final class TransactionScope {
 
   /** What the end of the transaction does so far, for {@link #undoEffects}. */
   int effects() {
-    return effects.count();
+    return effects.mark();
+  }
+
+  /** Numbers a statement that begins. */
+  long nextCall() {
+    return ++calls;
+  }
+
+  /** Whether nothing has run since the statement of a number began. */
+  boolean isLatest(long call) {
+    return call == calls;
   }
 
   /** A statement has failed that had asked for effects. */
@@ -543,7 +566,7 @@ final class TransactionScope {
     steps = 0;
     start = null;
     restricted = false;
-    savepoints.clear();
+
     List<TransactionBound> ending = List.copyOf(bound);
     bound.clear();
     ending.forEach(TransactionBound::transactionEnded);
@@ -558,48 +581,26 @@ final class TransactionScope {
 
   /** Whether a savepoint or the running statement has a position above one and up to another. */
   boolean mayRollBackBetween(int after, int upTo) {
-    return Stream.concat(
-            statementMarks.reversed().stream(), savepoints.stream().map(Mark::position))
+    return Stream.concat(statementMarks.reversed().stream(), machine.savepointPositions().boxed())
         .anyMatch(position -> position > after && position <= upTo);
   }
 
   /** Marks a savepoint, opening a transaction if need be. */
   void savepoint(String name) {
-    requireNotLost();
+    machine.requireNotAborted();
     Transaction transaction = open;
     if (transaction == null) {
       transaction = openNew(isolation, readOnly);
     }
     steps++;
-    savepoints.push(new Mark(name, transaction.position(), effects.count()));
+    calls++;
+    machine.savepoint(name, transaction.position());
   }
 
   /** Undoes what happened since the savepoint, which stays; later ones are forgotten. */
   void rollbackTo(String name) {
-    Transaction transaction = requireSavepoint(name);
-    while (!savepoints.getFirst().name().equals(name)) {
-      savepoints.pop();
-    }
-    transaction.rollbackTo(savepoints.getFirst().position());
-    effects.rollbackTo(savepoints.getFirst().effects());
-  }
-
-  /** Forgets the savepoint and those after it. */
-  void release(String name) {
-    requireSavepoint(name);
-    while (!savepoints.pop().name().equals(name)) {
-      // Savepoints that were made after the named one go with it.
-    }
-  }
-
-  private Transaction requireSavepoint(String name) {
-    requireNotLost();
-    Transaction transaction = open;
-    if (transaction == null || savepoints.stream().noneMatch(mark -> mark.name().equals(name))) {
-      throw new DatabaseException(
-          SqlState.INVALID_SAVEPOINT, "there is no savepoint '" + name + "' in this transaction");
-    }
-    return transaction;
+    calls++;
+    machine.rollbackTo(name, position -> Objects.requireNonNull(open).rollbackTo(position));
   }
 
   void bind(TransactionBound result) {
@@ -616,6 +617,7 @@ final class TransactionScope {
   void close() {
     rollback();
     List.copyOf(held).forEach(TransactionBound::transactionEnded);
+    machine.cursors().closeAll();
   }
 
   private static DatabaseException readOnlyViolation() {

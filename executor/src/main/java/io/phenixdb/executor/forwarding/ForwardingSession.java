@@ -10,10 +10,11 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.transaction.TransactionMachine;
+import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.DatetimeInput;
 import io.phenixdb.storage.codec.ByteWriter;
@@ -37,10 +38,11 @@ import org.jspecify.annotations.Nullable;
  * where it is. On the leader it is the local session. A lock makes every call wait for the one
  * before.
  */
-final class ForwardingSession implements PreparingSession {
+final class ForwardingSession implements TransactionalSession {
   private final EmbeddedSession local;
   private final ValueConversion values;
   private final Route route;
+  private final LeaderTransaction onLeader;
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong lastId = new AtomicLong();
 
@@ -54,6 +56,7 @@ final class ForwardingSession implements PreparingSession {
     this.local = (EmbeddedSession) database.connect(identity);
     this.values = database.values();
     this.route = new Route(database.engine(), local);
+    this.onLeader = new LeaderTransaction(local.transaction(), route);
   }
 
   <T extends @Nullable Object> T locked(Supplier<T> call) {
@@ -80,6 +83,15 @@ final class ForwardingSession implements PreparingSession {
     return local;
   }
 
+  @Override
+  public TransactionMachine transaction() {
+    return local.transaction();
+  }
+
+  LeaderTransaction onLeader() {
+    return onLeader;
+  }
+
   Route route() {
     return route;
   }
@@ -98,7 +110,7 @@ final class ForwardingSession implements PreparingSession {
   }
 
   @Override
-  public PreparedStatement prepare(String sql, Preparation how) {
+  public PreparedStatement plan(String sql, Preparation how) {
     return locked(() -> new ForwardingStatement(this, Request.Prepare.of(newId(), sql, how)));
   }
 
@@ -111,8 +123,9 @@ final class ForwardingSession implements PreparingSession {
         try {
           boolean mayCommit =
               operation == Operation.COMMIT || operation == Operation.SET_AUTO_COMMIT;
+          Request.Control call = new Request.Control(operation, all);
           Route.Answered done =
-              route.call(new Request.Control(operation, all), new ByteWriter(0), mayCommit);
+              onLeader.control(call, () -> route.call(call, new ByteWriter(0), mayCommit));
           return ((Reply.Done) done.answer()).value();
         } catch (Route.NoLeader e) {
           if (!isLocal) {

@@ -36,11 +36,6 @@ final class ForwardingStatement implements PreparedStatement {
 
   private boolean closed;
 
-  /** A way to run the statement on the leader. */
-  private interface Forwarded<T> {
-    T run() throws Route.NoLeader;
-  }
-
   ForwardingStatement(ForwardingSession session, Request.Prepare text) {
     this.session = session;
     this.route = session.route();
@@ -103,7 +98,7 @@ final class ForwardingStatement implements PreparedStatement {
   }
 
   /** Runs it here, or on the leader if it belongs there or this node refuses it as a write. */
-  private <T> T run(Function<PreparedStatement, T> here, Forwarded<T> there) {
+  private <T> T run(Function<PreparedStatement, T> here, LeaderTransaction.Call<T> there) {
     if (closed) {
       throw new DatabaseException(
           SqlState.INVALID_CURSOR_STATE, "the prepared statement is closed; prepare it again");
@@ -125,7 +120,7 @@ final class ForwardingStatement implements PreparedStatement {
       }
     }
     try {
-      return there.run();
+      return session.onLeader().execute(this, there);
     } catch (Route.NoLeader e) {
       // This node may have been elected meanwhile.
       if (statement == null || (need != LeaderNeed.PREFERRED && route.mayForward())) {

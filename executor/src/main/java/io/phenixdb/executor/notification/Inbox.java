@@ -46,6 +46,17 @@ public final class Inbox {
     arrived();
   }
 
+  /** Drops what has arrived. */
+  public void clear() {
+    lock.lock();
+    try {
+      waiting.clear();
+      full = false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   void arrived() {
     onArrival.run();
   }

@@ -11,7 +11,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a running command may see and change of its session. Confined to the session's thread. */
@@ -101,17 +100,22 @@ public interface CommandContext {
   /** The channels as the session uses them. */
   SessionChannels channels();
 
-  /** Lets a setting outlive the transaction, whatever SET LOCAL has said before. */
-  void keepSetting(String setting);
+  /**
+   * Changes a setting or the role as part of the transaction.
+   *
+   * @param value null for the default
+   * @param local whether the change ends with the transaction
+   */
+  void setOption(String name, @Nullable String value, boolean local);
 
-  /** Makes a change of a setting that is undone when the transaction ends. */
-  <T> T changeLocally(String setting, Supplier<T> change);
+  /** Makes one schema the search path, as part of the transaction. */
+  void setSchema(String schema, boolean local);
 
   /** Releases the advisory locks of the session. */
   void releaseLocks();
 
-  /** Resets a setting to its default. */
-  void resetOption(String name);
+  /** Closes all cursors of the session. */
+  void closeCursors();
 
   /** Resets all settings to their defaults. */
   void resetAll();

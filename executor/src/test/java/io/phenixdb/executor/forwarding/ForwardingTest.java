@@ -12,6 +12,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -44,8 +45,9 @@ class ForwardingTest {
     for (Map.Entry<Class<?>, Class<?>> pair : implementations.entrySet()) {
       for (Method method : pair.getKey().getMethods()) {
         Method found = pair.getValue().getMethod(method.getName(), method.getParameterTypes());
-        // The defaults of PreparingSession call the one method that it leaves abstract.
-        if (found.getDeclaringClass() != PreparingSession.class) {
+        // The defaults of prepare all end in plan, which is abstract.
+        if (!List.of(PreparingSession.class, TransactionalSession.class)
+            .contains(found.getDeclaringClass())) {
           assertEquals(pair.getValue(), found.getDeclaringClass(), method::toString);
         }
       }

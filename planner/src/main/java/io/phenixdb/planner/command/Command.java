@@ -222,10 +222,9 @@ public sealed interface Command extends PlannedStatement {
   /**
    * SET LOCAL: a change that holds until the transaction ends.
    *
-   * @param setting what changes, in lower case
    * @param change SetOption, SetSchema or SetRole
    */
-  record SetLocal(String setting, Command change) implements Command {}
+  record SetLocal(Command change) implements Command {}
 
   /**
    * SET TRANSACTION or SET SESSION CHARACTERISTICS; null for what stays as it is.

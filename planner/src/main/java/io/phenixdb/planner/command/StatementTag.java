@@ -25,6 +25,8 @@ public final class StatementTag {
   public static final String COMMIT = "COMMIT";
   public static final String ROLLBACK = "ROLLBACK";
   public static final String ROLLBACK_TO = "ROLLBACK TO";
+  public static final String SAVEPOINT = "SAVEPOINT";
+  public static final String RELEASE = "RELEASE";
   public static final String SET = "SET";
   public static final String RESET = "RESET";
   public static final String DISCARD = "DISCARD";
@@ -85,8 +87,8 @@ public final class StatementTag {
       case Command.Rollback ignored -> ROLLBACK;
       case Command.LockTables ignored -> "LOCK TABLE";
       case Command.Discard ignored -> DISCARD;
-      case Command.Savepoint ignored -> "SAVEPOINT";
-      case Command.ReleaseSavepoint ignored -> "RELEASE";
+      case Command.Savepoint ignored -> SAVEPOINT;
+      case Command.ReleaseSavepoint ignored -> RELEASE;
       case Command.RollbackToSavepoint ignored -> ROLLBACK_TO;
       case Command.SetTransaction _, Command.SetSnapshot _ -> SET;
       case Command.SetLocal ignored -> SET;

@@ -157,6 +157,39 @@ class ForwardWritesTest {
 
   @ParameterizedTest
   @EnumSource
+  void settingsAndCursorsFollowTheTransactionOnTheLeader(Port port) throws SQLException {
+    String held = " CURSOR WITH HOLD FOR SELECT v FROM t";
+    try (Connection connection = inSchema(port, "undo")) {
+      run(
+          connection,
+          "SET app.tenant = 'none'",
+          "BEGIN",
+          "INSERT INTO t (v) VALUES ('a')",
+          "DECLARE kept" + held,
+          "SAVEPOINT Mark",
+          "DECLARE nested" + held);
+      assertEquals("22012", state(connection, "SELECT 1 / 0"));
+      run(connection, "ROLLBACK TO \"mark\"", "COMMIT");
+      run(
+          connection,
+          "BEGIN",
+          "DECLARE undone" + held,
+          "SET app.tenant = 'east'",
+          "SET ROLE ann",
+          "ROLLBACK");
+      assertEquals(
+          "none admin",
+          value(connection, "SELECT current_setting('app.tenant') || ' ' || current_user"));
+      assertEquals("34000", state(connection, "FETCH nested"));
+      assertEquals("34000", state(connection, "FETCH undone"));
+      assertEquals("a", value(connection, "FETCH kept"));
+      run(connection, "LISTEN jobs", "DISCARD ALL");
+      assertEquals("34000", state(connection, "FETCH kept"));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aSessionReadsItsWritesOnTheFollower(Port port) throws SQLException {
     try (Connection connection = inSchema(port, "own");
         PreparedStatement lookup = connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {

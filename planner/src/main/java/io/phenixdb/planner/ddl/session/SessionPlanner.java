@@ -178,7 +178,7 @@ public final class SessionPlanner {
   public Command set(SetParameter statement) {
     String name = optionName(statement.name());
     Command change = change(statement, name);
-    return statement.local() ? new Command.SetLocal(name, change) : change;
+    return statement.local() ? new Command.SetLocal(change) : change;
   }
 
   /** An interval east of Greenwich as POSIX names it, which every session reads alike. */

@@ -3,6 +3,11 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.transaction.CursorCommand;
+import io.phenixdb.executor.transaction.RequestRules;
+import io.phenixdb.executor.transaction.TransactionMachine;
+import io.phenixdb.executor.transaction.TransactionState;
+import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.text.TokenCursor;
@@ -15,7 +20,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +34,14 @@ public final class ClientSession implements AutoCloseable {
   private final ClientInput in;
   private final ServerOutput out;
   private final SessionRules rules;
-  private final TransactionBlock block;
+  private final TransactionMachine transaction;
+  private final RequestRules requests;
   private final SettingReports settings;
   private final InitialSettings initial;
   private final StatementRunner runner;
-  private final Portals portals = new Portals();
+
   private final ProtocolStatements statements = new ProtocolStatements();
-  private final Cursors cursors;
+
   private final PreparedQueries prepared;
   private final Arrivals arrivals;
   private long startedNanos;
@@ -56,7 +61,9 @@ public final class ClientSession implements AutoCloseable {
     this.in = in;
     this.out = out;
     this.rules = rules;
-    this.block = new TransactionBlock(session);
+    TransactionalSession transactional = (TransactionalSession) session;
+    this.transaction = transactional.transaction();
+    this.requests = new RequestRules(transactional);
     this.settings = new SettingReports(session);
     CopyIn copyIn =
         new CopyIn(out, () -> new CopyStream(in, rules.limits(), () -> cancelled), rules.values());
@@ -64,11 +71,12 @@ public final class ClientSession implements AutoCloseable {
     session.onNotice(notice -> ErrorReport.notice(out, notice));
 
     this.initial = new InitialSettings(session);
-    this.runner = new StatementRunner(out, block, settings, initial, rules, copyIn, statements);
-    this.cursors = new Cursors(portals, block, runner, out);
-    this.arrivals = new Arrivals(session.inbox(), out, () -> !busy && !block.isOpen());
+    this.runner = new StatementRunner(out, requests, settings, initial, rules, copyIn, statements);
+
+    this.arrivals = new Arrivals(session.inbox(), out, () -> !busy && !inTransaction());
     this.prepared =
-        new PreparedQueries(session, in, out, runner, rules.limits(), statements, portals, cursors);
+        new PreparedQueries(
+            session, in, out, runner, rules.limits(), statements, transaction.cursors());
   }
 
   /** Sets a setting at the start of the session; RESET returns to that value. */
@@ -84,7 +92,7 @@ public final class ClientSession implements AutoCloseable {
 
   /** Whether the client has a transaction open, which others may wait for. */
   public boolean inTransaction() {
-    return block.isOpen();
+    return transaction.state().isBlock();
   }
 
   /** Whether a request has begun whose answer is not complete. */
@@ -192,7 +200,7 @@ public final class ClientSession implements AutoCloseable {
         run(statements.resolve(text), texts.size() == 1);
       }
       current = null;
-      block.end();
+      requests.complete();
     } catch (UncheckedIOException e) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
@@ -219,15 +227,10 @@ public final class ClientSession implements AutoCloseable {
   }
 
   private void run(StatementText text, boolean alone) {
-    if (CursorCommand.of(text.sql()) != null) {
-      runCursor(text);
-      return;
-    }
+
     try (PreparedStatement statement =
         session.prepare(text.sql(), Preparation.once(rules.limits().get().statementMillis()))) {
-      if (StatementRunner.endsTransaction(statement)) {
-        portals.endTransaction(null);
-      }
+
       try (Portal portal =
           new Portal(PreparedText.once(text, statement), List.of(), ResultFormats.TEXT)) {
         runner.run(portal, alone, false, 0);
@@ -235,20 +238,11 @@ public final class ClientSession implements AutoCloseable {
     }
   }
 
-  private void runCursor(StatementText text) {
-    PreparedText command =
-        PreparedText.of(session, text, new int[0], rules.limits().get().statementMillis());
-    cursors.run(
-        Objects.requireNonNull(command.cursor()), command, List.of(), ResultFormats.TEXT, false);
-  }
-
   private void synchronize() {
     skipping = false;
     try {
-      if (!block.isOpen()) {
-        portals.endTransaction(null);
-      }
-      block.end();
+
+      requests.complete();
     } catch (DatabaseException e) {
       failed(e, null);
     }
@@ -267,15 +261,16 @@ public final class ClientSession implements AutoCloseable {
       throw error;
     }
     ErrorReport.error(out, error, ErrorReport.position(error, text));
-    block.failed();
+    requests.fail();
   }
 
   private void ready() {
     settings.tellChanges(out);
-    if (!block.isOpen()) {
+    if (!inTransaction()) {
       arrivals.tell();
     }
-    out.begin('Z').int8(block.status()).end();
+    TransactionState state = transaction.state();
+    out.begin('Z').int8(state.isAborted() ? 'E' : state.isBlock() ? 'T' : 'I').end();
     out.flush();
     if (busy) {
       busy = false;

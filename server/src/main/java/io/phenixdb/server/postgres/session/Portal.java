@@ -2,73 +2,65 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Result;
+import io.phenixdb.executor.transaction.Cursor;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement with values for its parameters, whose rows a client may fetch bit by bit. Confined to
- * the session.
+ * The protocol's view of a {@link Cursor}: the client's text and the formats of the rows. Confined
+ * to the session.
  */
-final class Portal implements AutoCloseable {
+final class Portal implements Cursor.Source, AutoCloseable {
   /** The statement has to be run in full. */
   static final int UNDECIDED = -1;
 
   private final PreparedText prepared;
   private final List<@Nullable Object> values;
   private final ResultFormats formats;
-  private final boolean held;
-  private @Nullable Result result;
+  private final Cursor cursor;
   private @Nullable RowWriter writer;
-  private @Nullable Batch batch;
-  private int row;
-  private boolean done;
 
   /** A portal that has not run. */
   Portal(PreparedText prepared, List<@Nullable Object> values, ResultFormats formats) {
-    this(prepared, values, formats, false);
-  }
-
-  /** A portal that has not run; one that is held outlives its transaction. */
-  Portal(
-      PreparedText prepared, List<@Nullable Object> values, ResultFormats formats, boolean held) {
     this.prepared = prepared;
     this.values = values;
     this.formats = formats;
-    this.held = held;
+    this.cursor = new Cursor(this);
   }
 
-  /** Whether it outlives its transaction. */
-  boolean isHeld() {
-    return held;
+  private Portal(Cursor declared) {
+    PreparedStatement query = declared.source().statement();
+    this.prepared = PreparedText.once(new StatementText(query.sql(), List.of(), 0), query);
+    this.values = List.of();
+    this.formats = ResultFormats.TEXT;
+    this.cursor = declared;
   }
 
-  /** The values of the statement's parameters. */
-  List<@Nullable Object> values() {
+  /** The portal of a cursor, which Bind or DECLARE has created. */
+  static Portal of(Cursor cursor) {
+    return cursor.source() instanceof Portal bound ? bound : new Portal(cursor);
+  }
+
+  Cursor cursor() {
+    return cursor;
+  }
+
+  @Override
+  public List<@Nullable Object> values() {
     return values;
   }
 
   /** The columns of its rows. */
   List<ResultColumn> columns() {
-    return statement().columns();
-  }
-
-  /** Like {@link #fetch(long)}, but gives these rows to another writer. */
-  long fetchTo(RowWriter other, long most) {
-    RowWriter own = writer;
-    writer = other;
-    try {
-      return fetch(most);
-    } finally {
-      writer = own;
-    }
+    return cursor.columns();
   }
 
   PreparedText prepared() {
@@ -81,12 +73,12 @@ final class Portal implements AutoCloseable {
 
   /** Whether an earlier fetch has left rows. */
   boolean isSuspended() {
-    return result != null;
+    return cursor.hasRun() && !isDone();
   }
 
   /** Whether all of its rows were fetched. */
   boolean isDone() {
-    return done;
+    return cursor.isAfterLast();
   }
 
   /**
@@ -105,7 +97,7 @@ final class Portal implements AutoCloseable {
     if (found == PointQuery.UNDECIDED) {
       return UNDECIDED;
     }
-    done = true;
+    cursor.finish();
     if (found == PointQuery.ABSENT) {
       return 0;
     }
@@ -121,32 +113,32 @@ final class Portal implements AutoCloseable {
     return present;
   }
 
-  private PreparedStatement statement() {
-    return Objects.requireNonNull(prepared.statement());
+  @Override
+  public PreparedStatement statement() {
+    if (prepared.statement() instanceof PreparedStatement statement) {
+      return statement;
+    }
+    throw new DatabaseException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the portal has an empty statement");
   }
 
-  /** Runs the statement. */
-  Result run(ServerOutput out, DatetimeOutput datetimes, long timeoutMillis) {
-    Result opened = statement().execute(values, 0, timeoutMillis);
-    result = opened;
-    writer = RowWriter.of(statement(), out, opened.columns(), formats, datetimes);
-    return opened;
+  /** The writer of its rows. */
+  RowWriter writer(ServerOutput out, SettingReports settings) {
+    if (writer == null) {
+      writer = RowWriter.of(statement(), out, columns(), formats, settings.datetimes());
+    }
+    return writer;
   }
 
   /** Raises 0A000 unless the running statement has the columns that the client was told. */
   void requireColumns() {
     try {
-      prepared.requireColumns(Objects.requireNonNull(result).columns());
+      prepared.requireColumns(columns());
     } catch (DatabaseException changed) {
       close();
-      done = true;
+      cursor.finish();
       throw changed;
     }
-  }
-
-  /** Writes what comes before the first row. */
-  void begin() {
-    Objects.requireNonNull(writer).begin();
   }
 
   /**
@@ -155,43 +147,20 @@ final class Portal implements AutoCloseable {
    * @param most how many, 0 for all
    * @return how many there were; {@link #isDone} tells whether more are left
    */
-  long fetch(long most) {
-    Result open = result;
-    if (open == null) {
-      return 0;
-    }
-    boolean rows = !open.columns().isEmpty();
+  long fetch(RowWriter to, long most) {
     long sent = 0;
-    while (!done && (most == 0 || sent < most)) {
-      Batch current = batch;
-      if (current == null || row == current.size()) {
-        current = open.next();
-        batch = current;
-        row = 0;
-      }
-      if (current == null) {
-        close();
-        done = true;
-        if (rows) {
-          Objects.requireNonNull(writer).end();
-        }
-      } else {
-        int to = most == 0 ? current.size() : (int) Math.min(current.size(), row + most - sent);
-        Objects.requireNonNull(writer).rows(current, row, to);
-        sent += to - row;
-        row = to;
-      }
+    while (cursor.step(most == 0 ? Long.MAX_VALUE : most - sent) instanceof Batch batch) {
+      to.rows(batch, 0, batch.size());
+      sent += batch.size();
+    }
+    if (isDone() && !columns().isEmpty()) {
+      to.end();
     }
     return sent;
   }
 
   @Override
   public void close() {
-    Result open = result;
-    result = null;
-    batch = null;
-    if (open != null) {
-      open.close();
-    }
+    cursor.close();
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.transaction.Cursors;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
@@ -23,7 +24,7 @@ final class PreparedQueries implements AutoCloseable {
   private final StatementRunner runner;
   private final Supplier<SessionLimits> limits;
   private final ProtocolStatements statements;
-  private final Portals portals;
+
   private final Cursors cursors;
   private @Nullable StatementText current;
 
@@ -34,7 +35,6 @@ final class PreparedQueries implements AutoCloseable {
       StatementRunner runner,
       Supplier<SessionLimits> limits,
       ProtocolStatements statements,
-      Portals portals,
       Cursors cursors) {
     this.session = session;
     this.in = in;
@@ -42,7 +42,7 @@ final class PreparedQueries implements AutoCloseable {
     this.runner = runner;
     this.limits = limits;
     this.statements = statements;
-    this.portals = portals;
+
     this.cursors = cursors;
   }
 
@@ -96,7 +96,7 @@ final class PreparedQueries implements AutoCloseable {
     List<@Nullable Object> values = prepared.values(message);
     ResultFormats formats = ResultFormats.read(message);
     formats.requireFor(columns(prepared).size());
-    portals.add(name, new Portal(prepared, values, formats));
+    cursors.add(name, new Portal(prepared, values, formats).cursor(), false);
     out.begin('2').end();
   }
 
@@ -119,11 +119,9 @@ final class PreparedQueries implements AutoCloseable {
 
   /** The columns that the client is told; none of a COPY. */
   private List<ResultColumn> columns(PreparedText prepared) {
-    CursorCommand cursor = prepared.cursor();
+
     PreparedStatement statement = prepared.statement();
-    if (cursor != null) {
-      return cursors.columns(cursor);
-    }
+
     if (statement == null || StatementRunner.isCopy(statement)) {
       return List.of();
     }
@@ -147,19 +145,13 @@ final class PreparedQueries implements AutoCloseable {
   void execute(ClientMessage message) {
     Portal portal = portal(message.string());
     long most = Math.max(0, message.int32());
-    CursorCommand cursor = portal.prepared().cursor();
-    if (cursor != null) {
-      cursors.run(cursor, portal.prepared(), portal.values(), portal.formats(), true);
-      return;
-    }
+
     PreparedStatement statement = portal.prepared().statement();
     if (statement == null) {
       out.begin('I').end();
       return;
     }
-    if (StatementRunner.endsTransaction(statement)) {
-      portals.endTransaction(portal);
-    }
+
     runner.run(portal, in.isNext('S'), true, most);
   }
 
@@ -170,7 +162,7 @@ final class PreparedQueries implements AutoCloseable {
     if (message.int8() == 'S') {
       closeStatement(message.string());
     } else {
-      portals.close(message.string());
+      cursors.close(message.string());
     }
     out.begin('3').end();
   }
@@ -205,14 +197,14 @@ final class PreparedQueries implements AutoCloseable {
   }
 
   private Portal portal(String name) {
-    Portal portal = portals.get(name);
+    Portal portal = Portal.of(cursors.get(name));
     current = portal.prepared().text();
     return portal;
   }
 
   @Override
   public void close() {
-    portals.closeAll();
+    cursors.closeAll();
     statements.closeAll();
   }
 }

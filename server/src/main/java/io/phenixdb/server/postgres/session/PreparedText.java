@@ -4,6 +4,7 @@ import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.transaction.CursorStatement;
 import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -30,7 +31,6 @@ final class PreparedText implements AutoCloseable {
   private final @Nullable PreparedStatement statement;
   private final int[] oids;
   private final @Nullable PointQuery pointQuery;
-  private final @Nullable CursorCommand cursor;
 
   /** The result's columns when the statement was prepared, which is what the client knows. */
   private final List<ResultColumn> columns;
@@ -41,25 +41,11 @@ final class PreparedText implements AutoCloseable {
   private List<ResultColumn> describedSource = List.of();
 
   private PreparedText(StatementText text, @Nullable PreparedStatement statement, int[] oids) {
-    this(text, statement, oids, null);
-  }
-
-  private PreparedText(
-      StatementText text,
-      @Nullable PreparedStatement statement,
-      int[] oids,
-      @Nullable CursorCommand cursor) {
-    this.cursor = cursor;
     this.text = text;
     this.statement = statement;
     this.oids = oids;
     this.columns = statement == null ? List.of() : statement.columns();
     this.pointQuery = statement == null ? null : statement.pointQuery();
-  }
-
-  /** The statement's text. */
-  String sql() {
-    return text.sql();
   }
 
   /** A statement without parameters that runs once. */
@@ -75,20 +61,7 @@ final class PreparedText implements AutoCloseable {
    */
   static PreparedText of(
       Session session, @Nullable StatementText text, int[] declared, long timeoutMillis) {
-    CursorCommand cursor = text == null ? null : CursorCommand.of(text.sql());
-    if (text == null || cursor == null) {
-      return plain(session, text, declared, timeoutMillis);
-    }
-    if (cursor instanceof CursorCommand.Declare declare) {
-      PreparedText query =
-          plain(session, text.part(declare.query(), declare.offset()), declared, timeoutMillis);
-      return new PreparedText(query.text, query.statement, query.oids, cursor);
-    }
-    return new PreparedText(text, null, new int[0], cursor);
-  }
 
-  private static PreparedText plain(
-      Session session, @Nullable StatementText text, int[] declared, long timeoutMillis) {
     if (text == null) {
       return new PreparedText(new StatementText("", List.of(), 0), null, new int[0]);
     }
@@ -134,7 +107,8 @@ final class PreparedText implements AutoCloseable {
           ResultWriter.oid(current.get(i)) == ResultWriter.oid(columns.get(i))
               && current.get(i).label().equals(columns.get(i).label());
     }
-    if (!same) {
+    // A FETCH has the columns of whichever cursor has the name at the time.
+    if (!same && !(statement instanceof CursorStatement)) {
       throw new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, ErrorReport.RESULT_TYPE_CHANGED);
     }
   }
@@ -176,16 +150,6 @@ final class PreparedText implements AutoCloseable {
   /** The statement, or null for an empty text. */
   @Nullable PreparedStatement statement() {
     return statement;
-  }
-
-  /** The query of a DECLARE as a statement of its own. */
-  PreparedText query() {
-    return new PreparedText(text, statement, oids);
-  }
-
-  /** What it does with a cursor, or null; then the statement is the query of its DECLARE. */
-  @Nullable CursorCommand cursor() {
-    return cursor;
   }
 
   /** The short way to run it, or null when it is no lookup by a key. */

@@ -10,24 +10,6 @@ import java.util.List;
 
 /** Writes the rows of one statement as the messages that its kind asks for. */
 interface RowWriter {
-  /** Passes over rows. */
-  RowWriter NOWHERE =
-      new RowWriter() {
-        @Override
-        public void begin() {
-          // Nothing is written.
-        }
-
-        @Override
-        public void rows(Batch batch, int from, int to) {
-          // Nothing is written.
-        }
-
-        @Override
-        public void end() {
-          // Nothing is written.
-        }
-      };
 
   /** Writes what comes before the rows. */
   void begin();

@@ -2,6 +2,8 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
+import io.phenixdb.executor.transaction.CursorStatement;
+import io.phenixdb.executor.transaction.RequestRules;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -15,10 +17,17 @@ import java.util.Set;
 final class StatementRunner {
   /** What is told with a number of rows behind it. */
   private static final Set<String> COUNTED =
-      Set.of(StatementTag.SELECT, "UPDATE", "DELETE", "MERGE", StatementTag.COPY);
+      Set.of(
+          StatementTag.SELECT,
+          "UPDATE",
+          "DELETE",
+          "MERGE",
+          StatementTag.COPY,
+          CursorStatement.FETCH,
+          CursorStatement.MOVE);
 
   private final ServerOutput out;
-  private final TransactionBlock block;
+  private final RequestRules requests;
   private final SettingReports settings;
   private final InitialSettings initial;
   private final SessionRules rules;
@@ -27,14 +36,14 @@ final class StatementRunner {
 
   StatementRunner(
       ServerOutput out,
-      TransactionBlock block,
+      RequestRules requests,
       SettingReports settings,
       InitialSettings initial,
       SessionRules rules,
       CopyIn copyIn,
       ProtocolStatements statements) {
     this.out = out;
-    this.block = block;
+    this.requests = requests;
     this.settings = settings;
     this.initial = initial;
     this.rules = rules;
@@ -52,16 +61,17 @@ final class StatementRunner {
   void run(Portal portal, boolean alone, boolean described, long most) {
     PreparedStatement statement = Objects.requireNonNull(portal.prepared().statement());
     String tag = statement.tag();
+    requests.admit(tag, alone || portal.isSuspended());
     if (portal.isSuspended()) {
       fetch(portal, tag, 0, most);
       return;
     }
-    block.enter(tag, alone);
+
     if (portal.isDone()) {
       runAgain(portal, tag);
       return;
     }
-    if (block.rollsBack(tag, portal.prepared().sql())) {
+    if (requests.rollsBackInstead(statement)) {
       complete(StatementTag.ROLLBACK);
       return;
     }
@@ -77,7 +87,7 @@ final class StatementRunner {
       }
     }
     copyIn.begin();
-    Result result = portal.run(out, settings.datetimes(), rules.limits().get().statementMillis());
+    Result result = portal.cursor().execute(rules.limits().get().statementMillis());
     if (described && !isCopy(statement)) {
       portal.requireColumns();
     }
@@ -88,7 +98,7 @@ final class StatementRunner {
       if (!described && !isCopy(statement)) {
         describe(result.columns(), portal.formats());
       }
-      portal.begin();
+      portal.writer(out, settings).begin();
     }
     fetch(portal, tag, Math.max(0, result.updateCount()), most);
     statements.follow(statement);
@@ -105,12 +115,12 @@ final class StatementRunner {
   }
 
   private void fetch(Portal portal, String tag, long changed, long most) {
-    long rows = portal.fetch(most);
+    long rows = portal.fetch(portal.writer(out, settings), most);
     if (!portal.isDone()) {
       out.begin('s').end();
       return;
     }
-    block.succeeded(tag);
+
     settings.followEncoding(out);
     complete(told(named(portal, tag), Math.max(changed, rows)));
   }
@@ -118,24 +128,6 @@ final class StatementRunner {
   /** Tells the client the columns of a result. */
   void describe(List<ResultColumn> columns, ResultFormats formats) {
     ResultWriter.describe(out, columns, formats, rules.catalog().get());
-  }
-
-  /** Runs the query of a cursor, whose rows are fetched later. */
-  void open(Portal portal) {
-    portal.run(out, settings.datetimes(), rules.limits().get().statementMillis());
-  }
-
-  /**
-   * A writer for the rows that are fetched from a cursor.
-   *
-   * @param described whether the client knows the columns
-   */
-  RowWriter writer(Portal portal, ResultFormats formats, boolean described) {
-    List<ResultColumn> columns = portal.columns();
-    if (!described) {
-      describe(columns, formats);
-    }
-    return new ResultWriter(out, columns, formats, settings.datetimes());
   }
 
   /** Connection poolers watch for the tags DISCARD ALL and DEALLOCATE ALL. */
@@ -171,10 +163,5 @@ final class StatementRunner {
   /** Whether the rows of a statement come as a COPY's, whose columns are not described. */
   static boolean isCopy(PreparedStatement statement) {
     return statement.tag().startsWith(StatementTag.COPY);
-  }
-
-  /** Whether a statement ends the transaction, and with it the portals that read in it. */
-  static boolean endsTransaction(PreparedStatement statement) {
-    return List.of(StatementTag.COMMIT, StatementTag.ROLLBACK).contains(statement.tag());
   }
 }

@@ -1,4 +1,4 @@
-package io.phenixdb.executor.connection;
+package io.phenixdb.executor.transaction;
 
 import io.phenixdb.executor.notification.Channels;
 import io.phenixdb.executor.notification.Notification;
@@ -9,9 +9,10 @@ import java.util.List;
  * What the end of the session's transaction does beside storing or forgetting rows, in the order in
  * which statements have asked for it. Confined to the session.
  */
-final class TransactionEffects {
+public final class TransactionEffects {
   private final Channels channels;
   private final List<Effect> effects = new ArrayList<>();
+  private long marks;
 
   /** None yet; {@code channels} take the notifications. */
   TransactionEffects(Channels channels) {
@@ -19,53 +20,57 @@ final class TransactionEffects {
   }
 
   /** Something that a statement has put off until the end of its transaction. */
-  interface Effect {
+  public interface Effect {
     /** The transaction has committed. */
     default void commit() {}
 
     /** The transaction, or the part of it that the effect belongs to, has ended in any way. */
     default void end() {}
-  }
 
-  /**
-   * A setting that SET LOCAL has changed.
-   *
-   * @param restorer puts it back
-   */
-  record LocalSetting(String name, Runnable restorer) implements Effect {
-    @Override
-    public void end() {
-      restorer.run();
+    /** Whether ROLLBACK TO SAVEPOINT leaves it in place. */
+    default boolean survivesSavepoint() {
+      return false;
     }
   }
 
   /** A notification; those of a transaction are sent together. */
-  record Sending(Notification notification) implements Effect {}
+  public record Sending(Notification notification) implements Effect {}
 
-  void add(Effect effect) {
+  public void add(Effect effect) {
     effects.add(effect);
   }
 
-  /** How many there are, for {@link #rollbackTo}. */
-  int count() {
+  /** The current position, for a later rollback. */
+  public int mark() {
+    marks++;
     return effects.size();
   }
 
-  /** Forgets that a setting was changed for the transaction alone: it was SET for longer. */
-  void keep(String setting) {
-    effects.removeIf(
-        effect -> effect instanceof LocalSetting local && local.name().equals(setting));
+  /** A number that changes whenever a position is marked or returned to. */
+  public long marks() {
+    return marks;
   }
 
-  /** Undoes what was asked for since there were so many. */
-  void rollbackTo(int count) {
+  /** Like {@link #rollbackTo}, but keeps the effects that survive a savepoint. */
+  void rollbackToSavepoint(int position) {
+    marks++;
+    for (int i = effects.size() - 1; i >= position; i--) {
+      if (!effects.get(i).survivesSavepoint()) {
+        effects.remove(i).end();
+      }
+    }
+  }
+
+  /** Undoes the effects after a {@link #mark}. */
+  public void rollbackTo(int count) {
+    marks++;
     while (effects.size() > count) {
       effects.removeLast().end();
     }
   }
 
   /** The transaction has ended. */
-  void end(boolean committed) {
+  public void end(boolean committed) {
     if (effects.isEmpty()) {
       return;
     }

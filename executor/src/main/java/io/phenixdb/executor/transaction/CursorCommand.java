@@ -1,4 +1,4 @@
-package io.phenixdb.server.postgres.session;
+package io.phenixdb.executor.transaction;
 
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.error.DatabaseException;
@@ -6,17 +6,17 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A statement about a cursor, which is a portal that SQL has named. */
-sealed interface CursorCommand {
+/** The syntax of a statement about a cursor. */
+public sealed interface CursorCommand {
 
   /**
    * DECLARE.
    *
-   * @param offset how many characters stand before the query
+   * @param query with blanks in place of what precedes it, so that errors have their positions
    * @param hold whether the cursor outlives its transaction
    * @param scroll true for SCROLL, false for NO SCROLL, null for neither
    */
-  record Declare(String name, String query, int offset, boolean hold, @Nullable Boolean scroll)
+  record Declare(String name, String query, boolean hold, @Nullable Boolean scroll)
       implements CursorCommand {}
 
   /**
@@ -46,6 +46,9 @@ sealed interface CursorCommand {
    * @throws DatabaseException 42601 for a FETCH that is malformed
    */
   static @Nullable CursorCommand of(String sql) {
+    if (sql.isEmpty() || "SsIiUuBb".indexOf(sql.charAt(0)) >= 0) {
+      return null; // The most frequent statements need no lexer.
+    }
     TokenCursor cursor = new TokenCursor(sql);
     if (cursor.take("DECLARE")) {
       return declare(cursor, sql);
@@ -73,7 +76,12 @@ sealed interface CursorCommand {
     boolean hold = cursor.take("WITH", "HOLD");
     cursor.skip("WITHOUT", "HOLD");
     return cursor.take("FOR")
-        ? new Declare(name, sql.substring(cursor.offset()), cursor.offset(), hold, scroll)
+        ? new Declare(
+            name,
+            sql.substring(0, cursor.offset()).replaceAll("\\S", " ")
+                + sql.substring(cursor.offset()),
+            hold,
+            scroll)
         : null;
   }
 

@@ -1,0 +1,160 @@
+package io.phenixdb.executor.transaction;
+
+import io.phenixdb.executor.notification.Channels;
+import io.phenixdb.executor.transaction.TransactionState.Event;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.locks.Lock;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link TransactionState} of a session, with the savepoints, cursors and {@link
+ * TransactionEffects} that follow it. Events arrive under the session's lock. Any thread may read
+ * the state.
+ */
+public final class TransactionMachine {
+  private final Lock sessionLock;
+  private final TransactionEffects effects;
+  private final Cursors cursors = new Cursors();
+  private final Deque<Savepoint> savepoints = new ArrayDeque<>();
+  private volatile TransactionState state = TransactionState.IDLE;
+
+  /** The cause of {@link TransactionState#ROLLED_BACK}; null in other states. */
+  private @Nullable DatabaseException conflict;
+
+  /** A position in each of the write set, the effects and the cursors. */
+  private record Savepoint(String name, int writes, int effects, long cursors) {}
+
+  /** An idle machine; {@code channels} receive the notifications of committed transactions. */
+  public TransactionMachine(Channels channels, Lock sessionLock) {
+    this.effects = new TransactionEffects(channels);
+    this.sessionLock = sessionLock;
+  }
+
+  public TransactionState state() {
+    return state;
+  }
+
+  public TransactionEffects effects() {
+    return effects;
+  }
+
+  public Cursors cursors() {
+    return cursors;
+  }
+
+  /** The conflict that has rolled the transaction back, or null. */
+  public @Nullable DatabaseException conflict() {
+    return conflict;
+  }
+
+  /** Reports events from outside of a call of the session, which another thread may be closing. */
+  public void locked(Runnable events) {
+    sessionLock.lock();
+    try {
+      events.run();
+    } finally {
+      sessionLock.unlock();
+    }
+  }
+
+  /** Raises 25P02 if the transaction is aborted. */
+  public void requireNotAborted() {
+    if (conflict != null) {
+      throw new DatabaseException(
+          SqlState.IN_FAILED_TRANSACTION,
+          "this transaction has been rolled back, because "
+              + conflict.getMessage()
+              + ". End it with ROLLBACK first",
+          conflict);
+    }
+    if (state.isAborted()) {
+      throw new DatabaseException(
+          SqlState.IN_FAILED_TRANSACTION,
+          "current transaction is aborted, commands ignored until end of transaction block");
+    }
+  }
+
+  /** A transaction has begun, or BEGIN has made the implicit one explicit. */
+  public void begin() {
+    state = state.after(Event.BEGIN);
+  }
+
+  void makeImplicit() {
+    state = state.after(Event.MAKE_IMPLICIT);
+  }
+
+  /** Aborts the transaction, and undoes the effects that no savepoint can bring back. */
+  void abort() {
+    state = state.after(Event.ABORT);
+    effects.rollbackTo(savepoints.isEmpty() ? 0 : savepoints.getFirst().effects());
+  }
+
+  /** The storage transaction was rolled back without the client's request. */
+  public void rolledBackBy(DatabaseException cause) {
+    finish(Event.CONFLICT, false, cause);
+  }
+
+  /** The transaction has ended. */
+  public void end(boolean committed) {
+    finish(Event.END, committed, null);
+  }
+
+  private void finish(Event event, boolean committed, @Nullable DatabaseException cause) {
+    state = state.after(event);
+    conflict = state == TransactionState.ROLLED_BACK ? cause : null;
+    savepoints.clear();
+    try {
+      effects.end(committed);
+    } finally {
+      cursors.endTransaction(committed);
+    }
+  }
+
+  /** Adds a savepoint at a position of the write set. It hides an earlier one of the same name. */
+  public void savepoint(String name, int writes) {
+    savepoints.push(new Savepoint(name, writes, effects.mark(), cursors.mark()));
+  }
+
+  /** The positions of all savepoints in the write set. */
+  public IntStream savepointPositions() {
+    return savepoints.stream().mapToInt(Savepoint::writes);
+  }
+
+  /**
+   * Returns to a savepoint, which remains. Later ones are released.
+   *
+   * @param undoWrites receives the savepoint's position in the write set
+   */
+  public void rollbackTo(String name, IntConsumer undoWrites) {
+    Savepoint savepoint = releaseAfter(name);
+    cursors.closeSince(savepoint.cursors());
+    undoWrites.accept(savepoint.writes());
+    effects.rollbackToSavepoint(savepoint.effects());
+    state = state.after(Event.ROLLBACK_TO_SAVEPOINT);
+  }
+
+  /** Releases a savepoint and all later ones. */
+  public void release(String name) {
+    releaseAfter(name);
+    savepoints.pop();
+  }
+
+  private Savepoint releaseAfter(String name) {
+    if (conflict != null) {
+      requireNotAborted();
+    }
+    if (savepoints.stream().noneMatch(savepoint -> savepoint.name().equals(name))) {
+      throw new DatabaseException(
+          SqlState.INVALID_SAVEPOINT, "there is no savepoint '" + name + "' in this transaction");
+    }
+    while (!savepoints.getFirst().name().equals(name)) {
+      savepoints.pop();
+    }
+    return savepoints.getFirst();
+  }
+}
