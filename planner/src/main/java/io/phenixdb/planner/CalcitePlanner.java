@@ -7,6 +7,7 @@ import io.phenixdb.parser.graph.EntityStatement;
 import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.planner.access.StatementAuthorization;
+import io.phenixdb.planner.bind.value.TypingTrace;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.ShownResults;
 import io.phenixdb.planner.convert.GraphSupport;
@@ -196,8 +197,8 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
-    return templates.template(sql, catalog);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
+    return templates.template(sql, catalog, postgresTypes);
   }
 
   @Override
@@ -213,10 +214,17 @@ public final class CalcitePlanner implements StatementPlanner {
         kept.add(cached);
       }
     }
-    PlannedStatement written = plan(template.sql(), context);
-    TemplatePlan plan =
-        templates.plan(
-            template, written, (sql, casts, sample) -> planAnew(sql, context, casts, sample));
+    TemplatePlanner.Planning planning =
+        (sql, casts, sample, trace) ->
+            translating(
+                sql,
+                context,
+                () -> PhenixParser.parseStatement(sql, casts::apply),
+                statement -> trace.during(() -> planFor(statement, context, sample)));
+    TypingTrace meaning = new TypingTrace();
+    PlannedStatement written =
+        planning.plan(template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning);
+    TemplatePlan plan = templates.plan(template, written, meaning, planning);
     // A refusal holds for all values, so it goes behind the plans that were accepted.
     kept.add(
         plan == null ? kept.size() : 0, new CachedTemplate(plan, magnitudes(written, context)));
@@ -260,7 +268,12 @@ public final class CalcitePlanner implements StatementPlanner {
         sql,
         context,
         () -> PhenixParser.parseStatement(sql, casts::apply),
-        statement -> sample.during(() -> ShownResults.of(plan(statement, context, Map.of()))));
+        statement -> planFor(statement, context, sample));
+  }
+
+  private PlannedStatement planFor(
+      SqlNode statement, PlanningContext context, SampleValues sample) {
+    return sample.during(() -> ShownResults.of(plan(statement, context, Map.of())));
   }
 
   private static PlannedStatement translating(

@@ -49,7 +49,7 @@ public interface StatementPlanner {
   DeclaredType declaredType(String text, PlanningContext context);
 
   /** A statement with parameters for its literals, or null when it is to be planned as it is. */
-  @Nullable LiteralTemplate template(String sql, Catalog catalog);
+  @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes);
 
   /**
    * A plan that suits the values of a template, or null when its statement is to be planned as it

@@ -65,7 +65,7 @@ final class PlannerFixture implements AutoCloseable {
   /** The plan of a statement's template, or null when it would be planned as it is. */
   @Nullable PlannedStatement shared(String sql) {
     try (Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, true)) {
-      LiteralTemplate template = planner.template(sql, transaction.catalog());
+      LiteralTemplate template = planner.template(sql, transaction.catalog(), false);
       TemplatePlan plan = template == null ? null : planner.plan(template, context(transaction));
       return plan == null ? null : plan.statement();
     }

@@ -21,6 +21,7 @@ class TemplatePlanningTest {
       new PlannerFixture(
           "CREATE TABLE sale (id INT PRIMARY KEY, sold INT, item INT, state VARCHAR)",
           "CREATE INDEX ON sale (sold)",
+          "CREATE TABLE kinds (c CHAR(3), d DECIMAL(8, 2), r REAL, m TIMESTAMP, a INT[], v VECTOR(2))",
           "CREATE TABLE item (id INT PRIMARY KEY, name VARCHAR)");
 
   @AfterEach
@@ -39,6 +40,11 @@ class TemplatePlanningTest {
         "SELECT state, count(*) FROM sale WHERE item IN (#, 9) GROUP BY state HAVING count(*) > #",
         "SELECT name FROM item WHERE id = (SELECT max(item) FROM sale WHERE sold < #)",
         "SELECT * FROM sale WHERE id = # FOR UPDATE",
+        "UPDATE kinds SET c = 'c#', d = d + #.5, r = #.5, m = '2024-01-0#', a = '{#}' WHERE c = '#' AND d > #.25",
+        "SELECT c || '#' FROM kinds WHERE r > #.1 AND m < TIMESTAMP '2024-01-0#' AND d <> -#",
+        "SELECT c FROM kinds WHERE m > '2024-01-0#'::timestamp ORDER BY v <-> '[#,1]' LIMIT #",
+        "SELECT substr(state, #) FROM sale WHERE id = ANY ('{#,4}') AND sold = '1#'::int",
+        "INSERT INTO kinds VALUES ('#', -#.5, #e0, '2024-01-0#', '{#}', '[#,2]')",
         "UPDATE sale SET item = item * #, state = lower('S#') WHERE id = #",
         "INSERT INTO item VALUES (#, 'n#') ON CONFLICT (id) DO UPDATE SET name = 'm#'",
         "DELETE FROM sale WHERE sold > # AND state LIKE '#%'"

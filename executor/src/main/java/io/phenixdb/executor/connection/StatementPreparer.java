@@ -120,7 +120,7 @@ final class StatementPreparer {
       ValueConversion converter) {
     Key key = new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE);
     LiteralTemplate template =
-        plans.containsKey(key) ? null : services.planner().template(sql, catalog);
+        plans.containsKey(key) ? null : services.planner().template(sql, catalog, postgresNames);
     PreparedPlan shared = template == null ? null : prepare(template, catalog, schema);
     PreparedPlan bound =
         template == null || shared == null ? null : TemplatePlans.bind(shared, template, converter);

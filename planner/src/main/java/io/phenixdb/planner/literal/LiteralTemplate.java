@@ -1,8 +1,10 @@
 package io.phenixdb.planner.literal;
 
 import io.phenixdb.parser.grammar.Literal;
+import io.phenixdb.planner.bind.value.Literals;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -64,12 +66,13 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   }
 
   /** The template of a text in which the given literals of a statement are {@link #blanked}. */
-  static LiteralTemplate of(String sql, String text, List<Literal> literals) {
+  static LiteralTemplate of(
+      String sql, String text, List<Literal> literals, boolean postgresTypes) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;
     for (Literal literal : literals) {
-      Object value = value(literal);
+      Object value = value(literal, postgresTypes);
       values.add(value);
       types.add(type(literal, value));
       rowCountDigits += literal.role() == Literal.Role.ROW_COUNT ? literal.text().length() : 0;
@@ -96,6 +99,7 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
       case DECIMAL, APPROXIMATE ->
           literal.role() != Literal.Role.ROW_COUNT
               && literal.text().length() <= DataType.MAX_LONG_DECIMAL_PRECISION
+              && !literal.text().endsWith(".")
               && isInRange(literal);
       // CHAR and VARCHAR differ in what trailing blanks mean.
       case STRING -> !literal.text().endsWith(" ");
@@ -111,11 +115,13 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
         || (magnitude >= Double.MIN_NORMAL && magnitude <= Double.MAX_VALUE);
   }
 
-  private static Object value(Literal literal) {
+  /** For PostgreSQL's clients a number with an exponent is exact. */
+  private static Object value(Literal literal, boolean postgresTypes) {
     return switch (literal.kind()) {
       case INTEGER -> Long.valueOf(literal.text());
       case DECIMAL -> new BigDecimal(literal.text());
-      case APPROXIMATE -> Double.valueOf(literal.text());
+      case APPROXIMATE ->
+          postgresTypes ? new BigDecimal(literal.text()) : Double.valueOf(literal.text());
       case STRING, DATE, TIMESTAMP -> literal.text();
     };
   }
@@ -124,13 +130,13 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
     return switch (value) {
       case Long number when literal.role() != Literal.Role.ROW_COUNT ->
           number == number.intValue() ? DataType.INTEGER : DataType.BIGINT;
-      // The precision matters only to the type of a result.
-      case BigDecimal number ->
-          DataType.decimal(
-              literal.role() == Literal.Role.VALUE
-                  ? DataType.MAX_LONG_DECIMAL_PRECISION
-                  : Math.max(number.precision(), number.scale()),
-              number.scale());
+      case BigDecimal number -> {
+        DataType own = Literals.decimalType(number);
+        // Values of one scale share a plan. Where the precision types a result, the traces differ.
+        yield literal.role() == Literal.Role.VALUE && own.layout() == Layout.LONG
+            ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, own.scale())
+            : own;
+      }
       case Double number -> DataType.DOUBLE;
       default ->
           switch (literal.kind()) {

@@ -51,7 +51,7 @@ public final class StatementShapes {
   }
 
   /** The template of a statement, or null when it is to be planned as it is. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
     List<Literal> literals =
         sql.length() > MAX_CHARACTERS || catalog.version() < 0
             ? List.of()
@@ -83,7 +83,7 @@ public final class StatementShapes {
     // The same string object makes the later comparisons of keys cheap.
     String text =
         replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
-    return LiteralTemplate.of(sql, text, replaced);
+    return LiteralTemplate.of(sql, text, replaced, postgresTypes);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.literal;
 
+import io.phenixdb.planner.bind.value.TypingTrace;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.selectivity.SampleValues;
@@ -19,30 +20,34 @@ public final class TemplatePlanner {
   /** Plans a text without a cache; the estimates see the given values of its parameters. */
   @FunctionalInterface
   public interface Planning {
-    PlannedStatement plan(String sql, ParameterCasts casts, SampleValues sample);
+    PlannedStatement plan(String sql, ParameterCasts casts, SampleValues sample, TypingTrace trace);
   }
 
   /** See {@link StatementShapes#template}. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
-    return shapes.template(sql, catalog);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
+    return shapes.template(sql, catalog, postgresTypes);
   }
 
   /**
    * Plans a template for its values.
    *
    * @param written the plan of the statement as it was written
-   * @return null when the template fails, returns other columns, or loses an access path
+   * @param meaning the trace of that planning
+   * @return null when the template fails, is typed differently, returns other columns, or loses an
+   *     access path
    */
   public @Nullable TemplatePlan plan(
-      LiteralTemplate template, PlannedStatement written, Planning planning) {
+      LiteralTemplate template, PlannedStatement written, TypingTrace meaning, Planning planning) {
     SampleValues sample = new SampleValues(template.values());
-    PlannedStatement planned = planOrNull(template, sample, planning);
+    TypingTrace trace = new TypingTrace();
+    PlannedStatement planned = planOrNull(template, sample, trace, planning);
     PlanProfile own = planned == null ? null : PlanProfile.of(planned);
     PlanProfile wanted = PlanProfile.of(written);
     if (planned == null
         || own == null
         || wanted == null
         || planned.parameters().size() != template.values().size()
+        || !trace.matches(meaning)
         || !own.canReplace(wanted)) {
       shapes.reject(template);
       return null;
@@ -53,9 +58,9 @@ public final class TemplatePlanner {
   }
 
   private static @Nullable PlannedStatement planOrNull(
-      LiteralTemplate template, SampleValues sample, Planning planning) {
+      LiteralTemplate template, SampleValues sample, TypingTrace trace, Planning planning) {
     try {
-      return planning.plan(template.key().text(), template.key().casts(), sample);
+      return planning.plan(template.key().text(), template.key().casts(), sample, trace);
     } catch (DatabaseException e) {
       if (e.state() == SqlState.QUERY_CANCELED) {
         throw e;

@@ -23,8 +23,9 @@ class LiteralTemplateTest {
 
   /** The template of a statement that follows one whose digits 5 and letters x are others. */
   private @Nullable LiteralTemplate template(String sql) {
-    assertNull(shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty()));
-    return shapes.template(sql, CatalogVersion.empty());
+    assertNull(
+        shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), false));
+    return shapes.template(sql, CatalogVersion.empty(), false);
   }
 
   private void assertTemplate(String sql, String text, Object... values) {
@@ -79,7 +80,8 @@ class LiteralTemplateTest {
     String sql = "SELECT a::varchar(5) FROM t WHERE id = 5";
     shapes.reject(Objects.requireNonNull(template(sql)));
     assertEquals(
-        List.of(5L), Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty())).values());
+        List.of(5L),
+        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), false)).values());
   }
 
   @Test

@@ -200,6 +200,7 @@ class ParameterTypesTest {
         new Example("true", "SELECT ? < ALL (?)", 9, new int[] {10}),
         new Example("[9, 10]", "SELECT to_jsonb(?)", new long[] {9, 10}),
         new Example("1.50", "SELECT coalesce(?, ?)", null, new BigDecimal("1.50")),
+        new Example("1", "SELECT count(*) FROM t WHERE r IN (?, 7)", new BigDecimal("0.1")),
         new Example("0", "SELECT count(*) FROM t WHERE r = ?", new BigDecimal("0.1")),
         new Example("2", "SELECT ? - ?", LocalDate.of(2024, 1, 3), LocalDate.of(2024, 1, 1)),
         new Example(

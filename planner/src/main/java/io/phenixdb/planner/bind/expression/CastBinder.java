@@ -135,7 +135,7 @@ final class CastBinder {
     if (bits != null) {
       return bits;
     }
-    String text = Untyped.textOf(value);
+    String text = Untyped.valueOf(value);
     if (text != null
         && ReferenceSqlType.reference(Objects.requireNonNullElse(type.getComponentType(), type))
             != null

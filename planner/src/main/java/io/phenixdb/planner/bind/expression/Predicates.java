@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
@@ -217,7 +216,7 @@ final class Predicates {
     boolean rounded =
         left.size() == 1
             && typeOf(left.getFirst()).equals(DataType.REAL)
-            && values.getFirst() instanceof RexLiteral
+            && RexUtil.isConstant(values.getFirst())
             && typeOf(values.getFirst()).kind() == TypeKind.DECIMAL;
     return rounded ? List.of(binder.coercion().convert(values.getFirst(), DataType.REAL)) : values;
   }

@@ -111,7 +111,7 @@ public final class Coercion {
       return node;
     }
     DataType type = TypeMapping.dataType(other);
-    String text = untyped.text();
+    String text = untyped.value();
     if (text != null && Casts.isInterval(type)) {
       IntervalText value = IntervalLiterals.parse(untyped.place().getParserPosition(), text);
       return literals.interval(value, type.kind() == TypeKind.INTERVAL_MONTH);
@@ -144,7 +144,7 @@ public final class Coercion {
 
   private RexNode read(Untyped untyped, RelDataType target, boolean safe) {
     DataType type = TypeMapping.dataType(target);
-    String text = untyped.text();
+    String text = untyped.value();
     if (text == null) {
       int index = ((SqlDynamicParam) untyped.place()).getIndex();
       DataType wanted =

@@ -4,8 +4,10 @@ import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
+import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -19,6 +21,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperator;
@@ -50,6 +53,7 @@ public final class Comparisons {
    * @param kind one of the six comparisons, or IS [NOT] DISTINCT FROM
    */
   public RexNode compare(SqlKind kind, RexNode left, RexNode right, SqlNode place) {
+    TypingTrace.comparison(kind, left, right);
     Pair pair = withRealLimit(kind, left, right);
     pair = pair == null ? comparable(kind, left, right, place) : pair;
     boolean anyNull =
@@ -135,7 +139,10 @@ public final class Comparisons {
       return new Pair(left, right);
     }
     Coercion.requireDimension(first, second, place);
-    RelDataType common = commonTypes.of(left.getType(), right.getType());
+    RelDataType common =
+        exceedsDecimal(first, second) && (RexUtil.isConstant(left) || RexUtil.isConstant(right))
+            ? make.type(DataType.NUMERIC, false)
+            : commonTypes.of(left.getType(), right.getType());
     DataType lenient =
         common != null ? null : Objects.requireNonNullElse(lenient(first, second), DataType.NULL);
     if (DataType.NULL.equals(lenient)) {
@@ -150,6 +157,17 @@ public final class Comparisons {
     }
     RelDataType type = common != null ? common : make.type(Objects.requireNonNull(lenient), false);
     return new Pair(coercion.convert(left, type), coercion.convert(right, type));
+  }
+
+  /** Whether no DECIMAL holds all values of two exact types. */
+  private static boolean exceedsDecimal(DataType left, DataType right) {
+    DataType first = WiderTypes.asDecimal(left);
+    DataType second = WiderTypes.asDecimal(right);
+    return first.kind() == TypeKind.DECIMAL
+        && second.kind() == TypeKind.DECIMAL
+        && Math.max(first.precision() - first.scale(), second.precision() - second.scale())
+                + Math.max(first.scale(), second.scale())
+            > DataType.MAX_DECIMAL_PRECISION;
   }
 
   private RexNode beside(RexNode value, RexNode other) {
@@ -172,9 +190,10 @@ public final class Comparisons {
 
   private RexNode trimmed(RexNode value) {
     if (value instanceof RexDynamicParam) {
-      return make.call(TextFunction.TRIM_TRAILING, value.getType(), List.of(value));
+      return make.builder()
+          .makeCall(new BuiltinOperator(TextFunction.TRIM_TRAILING, value.getType()), value);
     }
-    String text = Untyped.textOf(value);
+    String text = Untyped.valueOf(value);
     if (text == null) {
       return typeOf(value).kind() == TypeKind.CHAR
           ? coercion.convert(value, DataType.VARCHAR)
@@ -216,7 +235,7 @@ public final class Comparisons {
       return null;
     }
     float nearest = wanted.floatValue();
-    int order = new BigDecimal(nearest).compareTo(wanted);
+    int order = Double.compare(nearest, wanted.doubleValue());
     float limit =
         order == 0
             ? nearest

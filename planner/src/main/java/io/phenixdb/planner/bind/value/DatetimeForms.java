@@ -19,7 +19,6 @@ import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -277,13 +276,12 @@ final class DatetimeForms {
 
   /** {@code CURRENT_TIMESTAMP(3)} and its kin. */
   private static @Nullable RexNode withPrecision(Functions functions, Call call) {
-    if (!(call.get(0) instanceof RexLiteral digits)
-        || !Casts.isInteger(call.type(0))
-        || digits.isNull()) {
+    if (!(Literals.inspect(call.get(0)) instanceof Number digits)
+        || !Casts.isInteger(call.type(0))) {
       return null;
     }
     RexNode now = functions.declared(call.to(call.name()));
-    int precision = Math.clamp(RexLiteral.intValue(digits), 0, DatetimeField.MAX_SCALE);
+    int precision = Math.clamp(digits.intValue(), 0, DatetimeField.MAX_SCALE);
     return functions
         .coercion()
         .convert(now, new DataType(typeOf(now).kind(), precision, 0, null, null));

@@ -166,6 +166,7 @@ public final class Expressions {
 
   /** A call of an operator. If computing a constant fails, it fails when a row needs it. */
   public RexNode call(SqlOperator operator, RelDataType result, List<RexNode> arguments) {
+    TypingTrace.call(operator, result, arguments);
     RexNode call = builder.makeCall(result, operator, arguments);
     if (!operator.isDeterministic()) {
       volatileCalls++;

@@ -7,7 +7,6 @@ import io.phenixdb.storage.type.Interval;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -60,8 +59,6 @@ final class IntervalTypes {
         && call.getOperands().stream()
             .skip(FIELDS_OF_DATE)
             .allMatch(field ->
-                field instanceof RexLiteral zero
-                    && zero.getValueAs(Double.class) instanceof Double amount
-                    && amount == 0);
+                Literals.inspect(field) instanceof Number amount && amount.doubleValue() == 0);
   }
 }

@@ -39,8 +39,15 @@ public final class Literals {
         : make.literal(make.text(value.toString()), make.type(type, false));
   }
 
+  /** The value of a numeric literal, for a decision that depends on it; else null. */
+  static @Nullable Number inspect(RexNode node) {
+    return node instanceof RexLiteral literal && literal.getValue() instanceof Number value
+        ? TypingTrace.inspected(value)
+        : null;
+  }
+
   /** The smallest DECIMAL that holds a number; NUMERIC if there is none. */
-  static DataType decimalType(BigDecimal value) {
+  public static DataType decimalType(BigDecimal value) {
     long scale = Math.max(0, value.scale());
     long digits = Math.max(1, Math.max((long) value.precision() - value.scale(), 0) + scale);
     return digits > DataType.MAX_DECIMAL_PRECISION

@@ -130,8 +130,8 @@ final class OperatorForms {
       return functions.call(call.renamed("$TS_EITHER"));
     }
     for (int side = 0; side < 2; side++) {
-      String other = call.text(1 - side);
       if (call.type(side).component() != null) {
+        String other = call.text(1 - side);
         boolean element =
             other != null && !other.strip().startsWith("{") && !other.strip().startsWith("[");
         boolean untyped = Expressions.isFlexible(call.get(1 - side));

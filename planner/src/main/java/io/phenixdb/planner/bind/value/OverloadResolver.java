@@ -263,7 +263,7 @@ public final class OverloadResolver {
         }
         if (read
             && Untyped.of(arguments.get(i)) instanceof Untyped untyped
-            && untyped.text() != null) {
+            && untyped.value() != null) {
           strings.add(array ? null : arguments.get(i));
         }
       }

@@ -19,7 +19,6 @@ import io.phenixdb.storage.type.VectorElement;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlNode;
 
@@ -122,8 +121,8 @@ final class ResultTypes {
     int digits = 0;
     if (arguments.size() > 1) {
       digits =
-          arguments.get(1) instanceof RexLiteral literal && !literal.isNull()
-              ? RexLiteral.intValue(literal)
+          Literals.inspect(arguments.get(1)) instanceof Number wanted
+              ? wanted.intValue()
               : type.scale();
     }
     int scale = Math.clamp(digits, 0, type.scale());

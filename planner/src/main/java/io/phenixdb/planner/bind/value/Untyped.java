@@ -49,6 +49,12 @@ public final class Untyped extends TypedOperator {
 
   /** The text of a string literal, typed or not; null for any other expression. */
   public static @Nullable String textOf(RexNode node) {
+    String text = valueOf(node);
+    return text == null ? null : TypingTrace.inspected(text);
+  }
+
+  /** The same for code that only converts the value, as it would that of a parameter. */
+  public static @Nullable String valueOf(RexNode node) {
     Untyped untyped = of(node);
     if (untyped != null) {
       return untyped.text;
@@ -65,6 +71,11 @@ public final class Untyped extends TypedOperator {
 
   /** The text of a literal; null for a parameter. */
   public @Nullable String text() {
+    return text == null ? null : TypingTrace.inspected(text);
+  }
+
+  /** The same for code that only converts the value, as it would that of a parameter. */
+  @Nullable String value() {
     return text;
   }
 }

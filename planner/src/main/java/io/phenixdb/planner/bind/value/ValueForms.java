@@ -14,7 +14,6 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
@@ -208,11 +207,9 @@ final class ValueForms {
 
   /** Whether a number has all the fractional digits that the second argument asks for. */
   private static boolean hasDigits(Call call) {
-    return call.get(1) instanceof RexLiteral digits
-        && Casts.isInteger(call.type(1))
-        && !digits.isNull()
-        && digits.getValueAs(Long.class) instanceof Long wanted
-        && wanted <= call.type(0).scale();
+    return Casts.isInteger(call.type(1))
+        && Literals.inspect(call.get(1)) instanceof Number wanted
+        && wanted.longValue() <= call.type(0).scale();
   }
 
   private static List<RexNode> unified(Functions functions, Call call) {
