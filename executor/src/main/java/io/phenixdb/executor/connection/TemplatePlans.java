@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.selectivity.ValueEstimates;
+import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -89,6 +90,9 @@ final class TemplatePlans {
   private static @Nullable Object read(String text, DataType type, ValueConversion converter) {
     if (type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.CHAR) {
       return type.precision() <= 0 || text.length() <= type.precision() ? text : null;
+    }
+    if (type.component() != null && ArrayShapes.depthOfText(text) > 1) {
+      return null; // The dimensions of a literal are part of its type.
     }
     try {
       Object value = keepsEveryValue(type) ? converter.fromText(text, type) : null;
