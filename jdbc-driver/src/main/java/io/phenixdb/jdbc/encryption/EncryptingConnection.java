@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** A connection whose statements encrypt and decrypt the columns of {@code encryptedColumns}. */
 public final class EncryptingConnection extends Interceptor {
   private final ColumnKeys keys;
+  private final StatementForms forms;
   private final Map<String, EncryptedColumn> columns;
 
   private EncryptingConnection(Connection plain, Properties properties) throws SQLException {
     super(plain);
     this.columns = EncryptedColumn.parse(ConnectionProperty.ENCRYPTED_COLUMNS.in(properties));
+    this.forms = new StatementForms(plain, columns);
     this.keys = ColumnKeys.read(ConnectionProperty.COLUMN_KEY_FILE.in(properties));
   }
 
@@ -95,7 +97,7 @@ public final class EncryptingConnection extends Interceptor {
   }
 
   StatementAnalysis analyse(String sql) throws SQLException {
-    return new StatementAnalysis(sql, columns);
+    return new StatementAnalysis(sql, columns, forms);
   }
 
   ColumnKeys keys() {

@@ -55,6 +55,7 @@ final class StatementAnalysis {
   private static final String[] BINARY_TYPES = {"bytea", "varbinary", "blob"};
 
   private final StatementTokens tokens;
+  private final RowSources sources;
   private final Map<String, EncryptedColumn> columns;
   private final Map<Integer, EncryptedColumn> parameters = new HashMap<>();
   private final Set<Integer> vectorParameters = new HashSet<>();
@@ -64,8 +65,11 @@ final class StatementAnalysis {
   /** The tokens up to here are in {@link #sql}. */
   private int copied;
 
-  StatementAnalysis(String text, Map<String, EncryptedColumn> columns) throws SQLException {
+  StatementAnalysis(String text, Map<String, EncryptedColumn> columns, StatementForms forms)
+      throws SQLException {
     this.tokens = new StatementTokens(text);
+    this.sources = new RowSources(tokens);
+    forms.check(tokens, sources);
     this.columns = columns;
     this.labels = new HashMap<>(columns);
     for (int at = 0; at < tokens.size(); ) {
@@ -131,18 +135,17 @@ final class StatementAnalysis {
   /** Refuses statements that could reach an encrypted column without a name that is seen here. */
   private void requireVisibleColumns(int at) throws SQLException {
     boolean inserts =
-        tokens.is(at, "insert") && (tokens.is(at + 1, "into") || tokens.is(at - 1, "then"));
+        tokens.is(at, "insert", "upsert")
+            && (tokens.is(at + 1, "into") || tokens.is(at - 1, "then"));
     int list = tokens.is(at + 1, "into") ? tokens.endOfName(at + 2) + 1 : at + 1;
     list += tokens.is(list, "as") ? 2 : 0;
     if (inserts
         && !tokens.is(list, "default")
-        && (!tokens.is(list, "(") || tokens.is(list + 1, "select", "values", "with", "("))) {
+        && (!tokens.is(list, "(")
+            || tokens.is(list + 1, "select", "values", "with", "table", "("))) {
       throw SqlErrors.of("0A000", "with encryptedColumns, INSERT must list its columns");
     }
-    if (at == 0 && tokens.is(0, "copy")) {
-      throw SqlErrors.of(
-          "0A000", "with encryptedColumns, COPY is not supported; use a batch of INSERT");
-    }
+
     if (tokens.text(at).startsWith("$")
         || (tokens.text(at).startsWith("'") && tokens.is(at - 1, "do", "as"))) {
       for (String word : tokens.text(at).split("[^\\p{L}\\d_]+", -1)) {
@@ -230,6 +233,9 @@ final class StatementAnalysis {
               && tokens.is(before, "by", ",")
               && opener < 0
               && tokens.is(at + 1, AFTER_VALUE);
+      if (key && tokens.is(opener - 1, "using")) {
+        requireStoredRows(column);
+      }
       if (key || grouped || (counted && tokens.is(before, "distinct") && before == opener + 1)) {
         return at;
       }
@@ -294,13 +300,24 @@ final class StatementAnalysis {
     }
     if (tokens.is(at, "?")) {
       parameters.put(tokens.parameter(at), column);
+    } else if (!tokens.is(at, "null")) {
+      requireStoredRows(column);
     }
     return last + 1;
   }
 
+  /** Another column of the same name holds ciphertext only if it is that of a table. */
+  private void requireStoredRows(EncryptedColumn column) throws SQLException {
+    if (sources.hasComputedRows()) {
+      throw refused(
+          column,
+          "cannot meet another column in a statement with WITH, or with a function or a subquery in FROM, which could supply plaintext");
+    }
+  }
+
   /** Whether DDL drops the column, or declares it as binary without a value of the server's. */
   private boolean isDefinition(int at, EncryptedColumn column) {
-    if (!tokens.is(0, "create", "alter")) {
+    if (!tokens.is(0, "create", "alter") || sources.hasComputedRows()) {
       return false;
     }
     for (int next = at + 1;

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -73,7 +74,7 @@ final class StatementTokens {
 
   /** The same without the quotes of a name. */
   String name(int at) {
-    return text(at).replaceAll("^[\"`]|[\"`]$", "");
+    return text(at).replaceAll("^[\"`]|[\"`]$", "").replace("\"\"", "\"");
   }
 
   boolean isName(int at) {
@@ -91,6 +92,19 @@ final class StatementTokens {
 
   private static boolean is(String text, String... choices) {
     return Arrays.asList(choices).contains(text);
+  }
+
+  /** Whether the statement has one of some tokens. */
+  boolean has(String... choices) {
+    return Arrays.stream(choices).anyMatch(texts::contains);
+  }
+
+  /** All names and words. */
+  Set<String> names() {
+    return IntStream.range(0, size())
+        .filter(this::isName)
+        .mapToObj(this::name)
+        .collect(Collectors.toSet());
   }
 
   /** Whether a token stands in one of some clauses, named by their first words. */

@@ -57,7 +57,11 @@ public record SqlTokens(List<String> tokens, String redacted) {
 
   private static int endOfSpace(String sql, int at, boolean mySql) {
     if (sql.startsWith("--", at) || (mySql && sql.charAt(at) == '#')) {
-      return after(sql, "\n", at);
+      int end = at;
+      while (end < sql.length() && sql.charAt(end) != '\n' && (mySql || sql.charAt(end) != '\r')) {
+        end++;
+      }
+      return end;
     }
     // MySQL executes the content of a comment that begins with an exclamation mark.
     if (sql.startsWith("/*", at) && !(mySql && sql.startsWith("/*!", at))) {

@@ -197,6 +197,30 @@ class EncryptedColumnsTest {
             "INSERT INTO staff (id, note) VALUES (3, ?), (4, 'secret')",
             "INSERT INTO staff (id, note) SELECT 3, 'secret'",
             "COPY staff FROM STDIN",
+            "UPDATE staff SET note = r.note FROM jsonb_populate_record(NULL::staff, ?::jsonb) r",
+            "UPDATE staff SET note = r.note FROM unnest(?::person[]) r",
+            "MERGE INTO staff s USING read_csv('secret.csv') r ON s.id = r.id WHEN MATCHED THEN UPDATE SET note = r.note",
+            "WITH r AS (SELECT (?::person).*) UPDATE staff SET note = r.note FROM r",
+            "SELECT 1 FROM staff JOIN people(?) p USING (ssn)",
+            "SELECT 1 FROM staff NATURAL JOIN people(?) p",
+            "SELECT 1 FROM staff s (a, b, c) WHERE c = 'secret'",
+            "SELECT 1 FROM staff FOR TIER (HOT) AS s (a, b, c) WHERE c = 'secret'",
+            "WITH s (a, b, c) AS (SELECT * FROM staff) SELECT 1 FROM s WHERE c = 'secret'",
+            "SELECT 1 FROM (TABLE staff) s (a, b, c) WHERE c = 'secret'",
+            "SELECT 1 FROM staff s WHERE to_jsonb(s) ->> 'ssn' = 'secret'",
+            "DELETE FROM staff WHERE staff = ?::staff",
+            "SELECT 1 FROM staff s WHERE ROW(s.*) = ROW(1, 'a', 'secret')",
+            "SELECT 1 WHERE (1, 'a', 'secret') IN (SELECT * FROM staff)",
+            "SELECT * FROM staff EXCEPT VALUES (1, 'a', 'secret')",
+            "CREATE TABLE other AS SELECT * FROM jsonb_to_record('secret') r (note BYTEA)",
+            "UPDATE staff SET U&\"n\\006fte\" = 'secret'",
+            "UPDATE staff SET id = 1 -- \r, note = 'secret'",
+            "UPSERT INTO staff VALUES (3, 'c', 'secret')",
+            "DO $$ BEGIN INSERT INTO staff VALUES (3, 'c', 'secret'); END $$",
+            "CALL hire('secret')",
+            "TRAVERSE reports FROM 'secret' DEPTH 1",
+            "ENTANGLE reports KEY 'secret' WITH 'secret'",
+            "{call hire('secret')}",
             "DO $$ BEGIN UPDATE staff SET note = 'secret'; END $$",
             "CREATE TABLE other (note TEXT)",
             "CREATE TABLE other (note BYTEA DEFAULT 'secret')",
@@ -206,6 +230,41 @@ class EncryptedColumnsTest {
       assertTrue(refused.getMessage().contains("encrypted"), sql);
     }
     assertEquals(-1, log.indexOf("secret"));
+  }
+
+  @Test
+  void observeNeedsAPlainKey() throws SQLException {
+    rows("CREATE TABLE citizen (ssn BYTEA PRIMARY KEY)");
+    rows("CREATE TEMPORARY TABLE visitor (ssn BYTEA PRIMARY KEY)");
+    for (String sql :
+        List.of(
+            "OBSERVE citizen KEY ?",
+            "OBSERVE visitor KEY ?",
+            "EXPLAIN ANALYZE OBSERVE main.citizen KEY ?")) {
+      assertEquals(
+          "0A000", assertThrows(SQLException.class, () -> rows(sql, "secret"), sql).getSQLState());
+    }
+    assertTrue(rows("OBSERVE staff KEY ?", 1).toString().contains("visible team"));
+  }
+
+  @Test
+  void statementsThatCannotSendPlaintextRun() throws SQLException {
+    rows("CREATE TABLE team (n INT)");
+    rows("INSERT INTO team (n) VALUES (1)");
+    for (String sql :
+        List.of(
+            "SELECT to_jsonb(t) ->> 'n' FROM team t",
+            "SELECT * FROM team UNION SELECT 1",
+            "SELECT n FROM staff, team WHERE team = 'b'",
+            "SELECT id FROM staff JOIN unnest(ARRAY[1]) u (n) ON id = n",
+            "WITH s AS (SELECT * FROM staff) SELECT min(id) FROM s",
+            "SELECT min(s.id) FROM (SELECT * FROM staff) s WHERE EXISTS (SELECT * FROM staff)",
+            "SELECT min(a.id) FROM staff a JOIN staff b USING (ssn)",
+            "SELECT s.id FROM staff s WHERE id = 1 FOR UPDATE OF s",
+            "SELECT id AS staff FROM staff WHERE id = 1",
+            "INSERT INTO staff (id, note) VALUES (1, NULL) ON CONFLICT (id) DO UPDATE SET note = excluded.note RETURNING id")) {
+      assertEquals(List.of("1"), rows(sql), sql);
+    }
   }
 
   @Test
