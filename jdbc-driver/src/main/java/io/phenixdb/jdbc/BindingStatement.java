@@ -2,10 +2,10 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Prepared;
+import io.phenixdb.jdbc.value.TargetTypes;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
@@ -20,7 +20,6 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
-import java.sql.Types;
 import java.util.Calendar;
 import org.apache.calcite.avatica.AvaticaParameter;
 import org.apache.calcite.avatica.AvaticaPreparedStatement;
@@ -180,20 +179,20 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setObject(int index, @Nullable Object value, int sqlType) throws SQLException {
-    bindObject(index, value, owner.foreignCalendar());
+    setObject(index, TargetTypes.convert(value, sqlType, owner.foreignCalendar()));
   }
 
   @Override
   public void setObject(int index, @Nullable Object value, @Nullable SQLType type)
       throws SQLException {
-    bindObject(index, value, owner.foreignCalendar());
+    setObject(index, value, TargetTypes.number(type));
   }
 
   @Override
   public void setObject(
       int index, @Nullable Object value, @Nullable SQLType type, int scaleOrLength)
       throws SQLException {
-    bindObject(index, value, owner.foreignCalendar());
+    setObject(index, value, TargetTypes.number(type), scaleOrLength);
   }
 
   @Override
@@ -224,15 +223,12 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   @Override
   public void setObject(int index, @Nullable Object value, int sqlType, int scaleOrLength)
       throws SQLException {
-    boolean decimal = sqlType == Types.DECIMAL || sqlType == Types.NUMERIC;
-    if (decimal && value instanceof BigDecimal number) {
-      bind(index, number.setScale(scaleOrLength, RoundingMode.HALF_UP));
-    } else if (value instanceof InputStream stream) {
+    if (value instanceof InputStream stream) {
       bind(index, ParameterValues.bytes(stream, scaleOrLength));
     } else if (value instanceof Reader reader) {
       bind(index, ParameterValues.text(reader, scaleOrLength));
     } else {
-      bindObject(index, value, owner.foreignCalendar());
+      setObject(index, TargetTypes.scaled(value, sqlType, scaleOrLength, owner.foreignCalendar()));
     }
   }
 

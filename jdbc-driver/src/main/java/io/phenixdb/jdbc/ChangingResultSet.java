@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.value.MutableValues;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -146,22 +147,26 @@ abstract class ChangingResultSet implements ResultSet {
 
   @Override
   public void updateBytes(int index, byte @Nullable [] value) throws SQLException {
-    change(index, (statement, parameter) -> statement.setBytes(parameter, value));
+    byte[] copy = (byte[]) MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setBytes(parameter, copy));
   }
 
   @Override
   public void updateDate(int index, @Nullable Date value) throws SQLException {
-    change(index, (statement, parameter) -> statement.setDate(parameter, value));
+    Date copy = (Date) MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setDate(parameter, copy));
   }
 
   @Override
   public void updateTime(int index, @Nullable Time value) throws SQLException {
-    change(index, (statement, parameter) -> statement.setTime(parameter, value));
+    Time copy = (Time) MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setTime(parameter, copy));
   }
 
   @Override
   public void updateTimestamp(int index, @Nullable Timestamp value) throws SQLException {
-    change(index, (statement, parameter) -> statement.setTimestamp(parameter, value));
+    Timestamp copy = (Timestamp) MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setTimestamp(parameter, copy));
   }
 
   @Override
@@ -185,25 +190,27 @@ abstract class ChangingResultSet implements ResultSet {
   @Override
   public void updateObject(int index, @Nullable Object value, int scaleOrLength)
       throws SQLException {
+    Object copy = MutableValues.copy(value);
     change(
         index,
         (statement, parameter) -> {
-          if (value instanceof BigDecimal number) {
+          if (copy instanceof BigDecimal number) {
             statement.setBigDecimal(
                 parameter, number.setScale(scaleOrLength, RoundingMode.HALF_UP));
-          } else if (value instanceof InputStream stream) {
+          } else if (copy instanceof InputStream stream) {
             statement.setBinaryStream(parameter, stream, scaleOrLength);
-          } else if (value instanceof Reader reader) {
+          } else if (copy instanceof Reader reader) {
             statement.setCharacterStream(parameter, reader, scaleOrLength);
           } else {
-            statement.setObject(parameter, value);
+            statement.setObject(parameter, copy);
           }
         });
   }
 
   @Override
   public void updateObject(int index, @Nullable Object value) throws SQLException {
-    change(index, (statement, parameter) -> statement.setObject(parameter, value));
+    Object copy = MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setObject(parameter, copy));
   }
 
   @Override
@@ -539,9 +546,9 @@ abstract class ChangingResultSet implements ResultSet {
   public void updateObject(
       int index, @Nullable Object value, @Nullable SQLType type, int scaleOrLength)
       throws SQLException {
+    Object copy = MutableValues.copy(value);
     change(
-        index,
-        (statement, parameter) -> statement.setObject(parameter, value, type, scaleOrLength));
+        index, (statement, parameter) -> statement.setObject(parameter, copy, type, scaleOrLength));
   }
 
   @Override
@@ -554,7 +561,8 @@ abstract class ChangingResultSet implements ResultSet {
   @Override
   public void updateObject(int index, @Nullable Object value, @Nullable SQLType type)
       throws SQLException {
-    change(index, (statement, parameter) -> statement.setObject(parameter, value, type));
+    Object copy = MutableValues.copy(value);
+    change(index, (statement, parameter) -> statement.setObject(parameter, copy, type));
   }
 
   @Override

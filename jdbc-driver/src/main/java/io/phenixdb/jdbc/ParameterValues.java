@@ -18,6 +18,7 @@ import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,6 +29,7 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.List;
@@ -40,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParameterValues {
   private static final Object UNBOUND = new Object();
+
+  private static final ColumnType ANY_ARRAY =
+      new ColumnType(ValueKind.ARRAY, -1, 0, ColumnType.of(ValueKind.VARCHAR));
 
   private final List<ColumnType> types;
   private final @Nullable Object[] values;
@@ -87,13 +92,20 @@ final class ParameterValues {
   /** Binds whatever a user gave. */
   void setObject(int index, @Nullable Object value, @Nullable Calendar calendar)
       throws SQLException {
-    ValueKind kind =
-        index >= 1 && index <= values.length ? types.get(index - 1).kind() : ValueKind.NULL;
-    set(index, normalize(value, kind, calendar));
+    ColumnType type =
+        index >= 1 && index <= values.length ? types.get(index - 1) : ColumnType.of(ValueKind.NULL);
+    try {
+      set(index, normalize(value, type, calendar));
+    } catch (DateTimeException e) {
+      throw SqlErrors.of(
+          "22008",
+          "parameter " + index + " is not a date of the Gregorian calendar: " + e.getMessage(),
+          e);
+    }
   }
 
   private static @Nullable Object normalize(
-      @Nullable Object value, ValueKind kind, @Nullable Calendar calendar) throws SQLException {
+      @Nullable Object value, ColumnType type, @Nullable Calendar calendar) throws SQLException {
     if (value == null
         || value instanceof String
         || value instanceof Long
@@ -101,7 +113,6 @@ final class ParameterValues {
         || value instanceof Double
         || value instanceof Boolean
         || value instanceof BigDecimal
-        || value instanceof byte[]
         || value instanceof Float
         || value instanceof Short
         || value instanceof Byte
@@ -115,7 +126,10 @@ final class ParameterValues {
       return value;
     }
     if (value instanceof java.util.Date date) {
-      return normalizeDate(date, kind, calendar);
+      return normalizeDate(date, type.kind(), calendar);
+    }
+    if (value instanceof byte[] bytes) {
+      return bytes.clone();
     }
     if (value instanceof BigInteger integer) {
       return new BigDecimal(integer);
@@ -127,46 +141,62 @@ final class ParameterValues {
       return instant.atOffset(ZoneOffset.UTC);
     }
     if (value instanceof OffsetTime time) {
-      return time.toLocalTime();
+      return type.kind() == ValueKind.TIME
+          ? time.toLocalTime()
+          : DateTimeFormatter.ISO_OFFSET_TIME.format(time);
     }
     if (value instanceof Calendar moment) {
-      return moment.toInstant().atZone(moment.getTimeZone().toZoneId()).toOffsetDateTime();
+      return SqlTimes.toLocalDateTime(moment.getTime(), moment)
+          .atOffset(SqlTimes.offset(moment.getTimeInMillis(), moment));
     }
     if (value instanceof Character || value instanceof Enum<?> || value instanceof java.net.URL) {
       return value.toString();
     }
-    return normalizeLarge(value, kind);
+    return normalizeLarge(value, type, calendar);
   }
 
   private static Object normalizeDate(
       java.util.Date value, ValueKind kind, @Nullable Calendar calendar) {
     if (value instanceof Date date) {
-      return SqlTimes.toLocalDate(date, calendar);
+      LocalDate day = SqlTimes.toLocalDate(date, calendar);
+      return kind == ValueKind.TIMESTAMP_TZ
+          ? SqlTimes.toOffsetDateTime(SqlTimes.toTimestamp(day.atStartOfDay(), calendar), calendar)
+          : day;
     }
     if (value instanceof Time time) {
       return SqlTimes.toLocalTime(time, calendar);
     }
     Timestamp timestamp = value instanceof Timestamp given ? given : new Timestamp(value.getTime());
-    return kind == ValueKind.TIMESTAMP_TZ
-        ? timestamp.toInstant().atOffset(ZoneOffset.UTC)
-        : SqlTimes.toLocalDateTime(timestamp, calendar);
+    if (kind == ValueKind.TIMESTAMP_TZ) {
+      return SqlTimes.toOffsetDateTime(timestamp, calendar);
+    }
+    LocalDateTime local = SqlTimes.toLocalDateTime(timestamp, calendar);
+    // Where the type is not known yet, text with an offset is right with and without a time zone.
+    return kind == ValueKind.NULL && local.getYear() > 0 && local.getYear() <= 9999
+        ? DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+            local.atOffset(SqlTimes.offset(timestamp.getTime(), calendar)))
+        : local;
   }
 
-  private static @Nullable Object normalizeLarge(Object value, ValueKind kind) throws SQLException {
+  private static @Nullable Object normalizeLarge(
+      Object value, ColumnType type, @Nullable Calendar calendar) throws SQLException {
+    ValueKind kind = type.kind();
     if (value instanceof float[] vector) {
-      return kind == ValueKind.ARRAY ? elements(vector) : vector.clone();
+      return kind == ValueKind.ARRAY ? elements(vector, type, calendar) : vector.clone();
     }
     if (value instanceof double[] vector) {
-      return kind == ValueKind.ARRAY ? elements(vector) : floats(vector);
+      return kind == ValueKind.ARRAY || kind == ValueKind.NULL
+          ? elements(vector, type, calendar)
+          : floats(vector);
     }
     if (value instanceof Array array) {
-      return normalizeLarge(array.getArray(), kind);
+      return normalizeLarge(array.getArray(), type, calendar);
     }
     if (value instanceof Collection<?> collection) {
-      return elements(collection.toArray());
+      return elements(collection.toArray(), type, calendar);
     }
     if (value.getClass().isArray()) {
-      return elements(value);
+      return elements(value, type, calendar);
     }
     if (value instanceof Blob blob) {
       return blob.getBytes(1, Math.toIntExact(blob.length()));
@@ -183,12 +213,23 @@ final class ParameterValues {
     throw SqlErrors.unsupported("a parameter of class " + value.getClass().getName());
   }
 
-  private static @Nullable Object[] elements(Object array) throws SQLException {
+  private static @Nullable Object[] elements(
+      Object array, ColumnType type, @Nullable Calendar calendar) throws SQLException {
+    ColumnType arrayType = type.kind() == ValueKind.ARRAY ? type : ANY_ARRAY;
     @Nullable Object[] elements = new @Nullable Object[java.lang.reflect.Array.getLength(array)];
     for (int i = 0; i < elements.length; i++) {
-      elements[i] = normalize(java.lang.reflect.Array.get(array, i), ValueKind.ARRAY, null);
+      Object element = java.lang.reflect.Array.get(array, i);
+      elements[i] =
+          normalize(
+              element,
+              element instanceof java.util.Date ? elementType(arrayType) : arrayType,
+              calendar);
     }
     return elements;
+  }
+
+  private static ColumnType elementType(ColumnType type) {
+    return type.kind() == ValueKind.ARRAY ? elementType(type.elementType()) : type;
   }
 
   private static float[] floats(double[] vector) throws SQLException {

@@ -12,6 +12,7 @@ import io.phenixdb.jdbc.value.ElementTypes;
 import io.phenixdb.jdbc.value.MemoryArray;
 import io.phenixdb.jdbc.value.MemoryBlob;
 import io.phenixdb.jdbc.value.MemoryClob;
+import io.phenixdb.jdbc.value.MutableValues;
 import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.Array;
@@ -513,7 +514,7 @@ public final class PhenixConnection extends AvaticaConnection {
   @Override
   public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
     checkOpen();
-    return new MemoryArray(ElementTypes.named(typeName), elements.clone());
+    return new MemoryArray(ElementTypes.named(typeName), MutableValues.copyAll(elements));
   }
 
   @Override

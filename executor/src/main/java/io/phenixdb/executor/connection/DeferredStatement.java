@@ -19,9 +19,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement that has no plan until its parameters have types, such as {@code SELECT ? / ?}. It is
- * prepared with the types of the values as declared types, and again when they change. Before that
- * it has no columns. Confined to the session.
+ * A statement that has no plan until its parameters have types, such as {@code id = ANY (ARRAY[?,
+ * ?])}. It is prepared with the types of the values as declared types, and again when they change.
+ * Before that it has no columns. Confined to the session.
  */
 public final class DeferredStatement implements PreparedStatement {
   /** The errors for an operator, function, cast or clause that does not fit the types. */
@@ -118,7 +118,7 @@ public final class DeferredStatement implements PreparedStatement {
 
   @Override
   public List<DataType> parameters() {
-    return Collections.nCopies(parameterCount, DataType.VARCHAR);
+    return Collections.nCopies(parameterCount, DataType.NULL);
   }
 
   @Override

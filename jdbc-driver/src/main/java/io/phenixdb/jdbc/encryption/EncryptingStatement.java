@@ -1,11 +1,13 @@
 package io.phenixdb.jdbc.encryption;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.value.TargetTypes;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLType;
 import java.sql.Statement;
 import java.sql.Types;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +55,28 @@ final class EncryptingStatement extends Interceptor {
     } else if (name.startsWith("set")
         && arguments.length > 1
         && arguments[0] instanceof Integer index
-        && bind(index, name.equals("setNull") ? null : arguments[1])) {
+        && (analysis.parameters().containsKey(index) || analysis.isVector(index))
+        && bind(index, value(name, arguments))) {
       return null;
     }
     Object result = pass(method, arguments);
     return result instanceof ResultSet rows
         ? new DecryptingResultSet(rows, proxy, analysis, encryption.keys()).as(ResultSet.class)
         : result;
+  }
+
+  /** The value of a setter, in the target type if the setter names one. */
+  private static @Nullable Object value(String setter, Object[] arguments) throws SQLException {
+    if (!setter.equals("setObject") || arguments.length == 2) {
+      return setter.equals("setNull") ? null : arguments[1];
+    }
+    int type =
+        arguments[2] instanceof Integer number
+            ? number
+            : TargetTypes.number((SQLType) arguments[2]);
+    return arguments.length == 3
+        ? TargetTypes.convert(arguments[1], type, null)
+        : TargetTypes.scaled(arguments[1], type, (Integer) arguments[3], null);
   }
 
   /** Binds a parameter that needs more than the plain statement does; false for any other. */

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.rollout;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.value.MutableValues;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -58,6 +59,11 @@ final class Call {
     @Nullable Object[] changed = arguments.clone();
     changed[index] = argument;
     return new Call(method, changed);
+  }
+
+  /** The same call with copies of its mutable arguments. */
+  Call detached() {
+    return new Call(method, MutableValues.copyAll(arguments));
   }
 
   /** Calls the method on a target, and throws what it throws. */

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.rollout;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.value.MutableValues;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,8 @@ import java.sql.Clob;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLXML;
+import java.util.Calendar;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,20 +45,18 @@ final class Parameter {
   }
 
   /** Records a call of a setter whose second argument is the value. */
-  @SuppressWarnings("JavaUtilDate") // The dates and times of JDBC extend it.
   static Parameter of(Call setter) throws SQLException {
     Object value = setter.argument(1);
     if (value instanceof Integer || value instanceof Long || value == null) {
       return plain(setter, 8);
     } else if (value instanceof String text) {
       return plain(setter, text.length());
-    } else if (value instanceof java.util.Date date) {
-      return plain(setter.with(1, date.clone()), 8);
+    } else if (value instanceof java.util.Date || value instanceof Calendar) {
+      return plain(setter.detached(), 8);
+    } else if (value instanceof Collection<?> elements) {
+      return plain(setter.detached(), elements.size());
     } else if (value.getClass().isArray()) {
-      int length = java.lang.reflect.Array.getLength(value);
-      Object copy = java.lang.reflect.Array.newInstance(value.getClass().componentType(), length);
-      System.arraycopy(value, 0, copy, 0, length);
-      return plain(setter.with(1, copy), length);
+      return plain(setter.detached(), java.lang.reflect.Array.getLength(value));
     }
     try {
       return value instanceof InputStream stream
@@ -123,7 +124,8 @@ final class Parameter {
     } else if (value instanceof Clob clob && clob.length() <= MAX_BUFFERED) {
       String text = clob.length() == 0 ? "" : clob.getSubString(1, (int) clob.length());
       return new Parameter(setter, null, other -> other.setString(index, text), text.length());
-    } else if (value instanceof java.sql.Array array && array.getArray() instanceof Object[] all) {
+    } else if (value instanceof java.sql.Array array
+        && MutableValues.copy(array.getArray()) instanceof Object[] all) {
       String type = array.getBaseTypeName();
       Binding copy = other -> other.setArray(index, other.getConnection().createArrayOf(type, all));
       return new Parameter(setter, null, copy, all.length);

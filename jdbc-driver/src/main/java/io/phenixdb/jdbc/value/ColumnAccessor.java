@@ -247,12 +247,29 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   @Override
   public final @Nullable Date getDate(@Nullable Calendar calendar) throws SQLException {
-    return isNull() ? null : SqlTimes.toDate(readDate(), calendar);
+    return isNull()
+        ? null
+        : SqlTimes.toDate(isInstant() ? shownBy(calendar).toLocalDate() : readDate(), calendar);
   }
 
   @Override
   public final @Nullable Time getTime(@Nullable Calendar calendar) throws SQLException {
-    return isNull() ? null : SqlTimes.toTime(readTime(), calendar);
+    return isNull()
+        ? null
+        : SqlTimes.toTime(isInstant() ? shownBy(calendar).toLocalTime() : readTime(), calendar);
+  }
+
+  private boolean isInstant() {
+    return type.kind() == ValueKind.TIMESTAMP_TZ;
+  }
+
+  /** The date and time of an instant in the calendar's zone. */
+  private LocalDateTime shownBy(@Nullable Calendar calendar) throws SQLException {
+    OffsetDateTime moment = readOffsetDateTime();
+    return SqlTimes.isInfinite(moment.toLocalDate())
+        ? moment.toLocalDateTime()
+        : LocalDateTime.ofInstant(
+            moment.toInstant(), SqlTimes.offset(moment.toInstant().toEpochMilli(), calendar));
   }
 
   @Override
@@ -260,8 +277,8 @@ abstract class ColumnAccessor implements Cursor.Accessor {
     if (isNull()) {
       return null;
     }
-    return type.kind() == ValueKind.TIMESTAMP_TZ
-        ? SqlTimes.toTimestamp(readOffsetDateTime())
+    return isInstant()
+        ? SqlTimes.toTimestamp(readOffsetDateTime(), calendar)
         : SqlTimes.toTimestamp(readDateTime(), calendar);
   }
 

@@ -20,6 +20,7 @@ import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /** {@code getObject(column, Class)}: the class that is asked for decides the form. */
@@ -54,8 +55,8 @@ final class RequestedClass {
               ZonedDateTime.class,
               accessor -> accessor.readOffsetDateTime().atZoneSameInstant(ZoneOffset.UTC)),
           Map.entry(Instant.class, accessor -> accessor.readOffsetDateTime().toInstant()),
-          Map.entry(Date.class, accessor -> SqlTimes.toDate(accessor.readDate(), null)),
-          Map.entry(Time.class, accessor -> SqlTimes.toTime(accessor.readTime(), null)),
+          Map.entry(Date.class, accessor -> Objects.requireNonNull(accessor.getDate(null))),
+          Map.entry(Time.class, accessor -> Objects.requireNonNull(accessor.getTime(null))),
           Map.entry(Timestamp.class, RequestedClass::timestamp),
           Map.entry(java.util.Date.class, RequestedClass::timestamp),
           Map.entry(Array.class, ColumnAccessor::readArray),

@@ -246,7 +246,14 @@ class ParameterTypesTest {
   @ValueSource(strings = {"embedded", "remote", "avatica", "pgjdbc"})
   void eachSetOfABatchHasItsOwnTypes(String driver) throws SQLException {
     for (var expected :
-        Map.of("least(?, ?)", "40 40 40 40 40", "? / ?", "2.5 2 2.5 2 2").entrySet()) {
+        Map.of(
+                "least(?, ?)",
+                "40 40 40 40 40",
+                "? / ?",
+                "2.5 2 2.5 2 2",
+                "array_position(ARRAY[?, ?], 40)",
+                "2 2 2 2 2")
+            .entrySet()) {
       try (PreparedStatement insert =
           connections
               .get(driver)

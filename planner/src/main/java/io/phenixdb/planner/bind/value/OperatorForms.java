@@ -109,7 +109,14 @@ final class OperatorForms {
   private static RexNode arithmetic(Functions functions, Call call, ArithmeticOperator operator) {
     List<RexNode> operands = functions.arithmetic().typed(operator, call.get(0), call.get(1));
     if (operands.stream().allMatch(operand -> Untyped.of(operand) != null)) {
-      throw call.undefined();
+      if (functions.coercion().hasPostgresTypes() || call.text(0) != null || call.text(1) != null) {
+        throw call.undefined();
+      }
+      // A guess for two parameters, which the types of their values replace.
+      operands =
+          operands.stream()
+              .map(each -> functions.coercion().convert(each, DataType.NUMERIC))
+              .toList();
     }
     RexNode result = functions.arithmetic().apply(operator, operands.get(0), operands.get(1));
     return result != null
