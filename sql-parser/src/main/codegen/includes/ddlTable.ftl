@@ -870,7 +870,14 @@ SqlNode NamedAction() :
         (
             <CONSTRAINT> { kind = NamedAction.Kind.VALIDATE; } name = SimpleIdentifier()
         |
-            <TRIGGER> ( <USER> { name = new SqlIdentifier("user", getPos()); } | name = SimpleIdentifier() )
+            <TRIGGER>
+            (
+                ( <USER> | <ALL> ) {
+                    name = new SqlIdentifier(getToken(0).kind == ALL ? "all" : "user", getPos());
+                }
+            |
+                name = SimpleIdentifier()
+            )
         )
     )
     { return new NamedAction(s.end(this), kind, name); }

@@ -149,15 +149,7 @@ final class PostgresObjects {
   private @Nullable Statement ofTable() {
     cursor.skip("ONLY");
     String unused = cursor.writtenName();
-    // pg_dump writes these around the rows of each table where foreign keys form a cycle.
-    String triggers = cursor.takeAny("DISABLE TRIGGER ALL", "ENABLE TRIGGER ALL");
-    if (triggers != null) {
-      cursor.skip(";");
-      String role = triggers.startsWith("DISABLE") ? "replica" : "origin";
-      return cursor.atEnd()
-          ? (Statement) PhenixParser.parseStatement("SET session_replication_role = " + role)
-          : null;
-    }
+
     if (cursor.take("ALTER")) {
       cursor.skip("COLUMN");
       unused = cursor.writtenName();

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.protocol.NotSent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param matchFull whether the columns must be all NULL or all have values
  * @param setOnDelete positions in {@code columns} of those that a deletion sets to NULL or to their
  *     defaults; null for all
+ * @param childDisabled whether DISABLE TRIGGER ALL has stopped the checks of referencing rows
+ * @param parentDisabled whether it has stopped the checks and actions for referenced rows
  */
 public record ForeignKeyDefinition(
     String name,
@@ -30,13 +33,44 @@ public record ForeignKeyDefinition(
     boolean deferrable,
     boolean notValid,
     boolean matchFull,
-    @Nullable List<Integer> setOnDelete) {
+    @Nullable List<Integer> setOnDelete,
+    @NotSent boolean childDisabled,
+    @NotSent boolean parentDisabled) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
     deferrable |= deferred;
     // A manifest without the list is read as having an empty one.
     setOnDelete = setOnDelete == null || setOnDelete.isEmpty() ? null : List.copyOf(setOnDelete);
+  }
+
+  /** A foreign key that is enforced on both sides. */
+  public ForeignKeyDefinition(
+      String name,
+      List<Integer> columns,
+      long referencedTableId,
+      List<Integer> referencedColumns,
+      ReferentialAction onDelete,
+      @Nullable ReferentialAction onUpdate,
+      boolean deferred,
+      boolean deferrable,
+      boolean notValid,
+      boolean matchFull,
+      @Nullable List<Integer> setOnDelete) {
+    this(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        notValid,
+        matchFull,
+        setOnDelete,
+        false,
+        false);
   }
 
   /** A foreign key that refuses other keys at the end of each statement. */
@@ -73,7 +107,9 @@ public record ForeignKeyDefinition(
         deferrable,
         notValid,
         matchFull,
-        setOnDelete);
+        setOnDelete,
+        childDisabled,
+        parentDisabled);
   }
 
   /** The ordinals of the columns that a deletion sets to NULL or to their defaults. */
@@ -94,7 +130,9 @@ public record ForeignKeyDefinition(
         deferrable,
         notValid,
         matchFull,
-        setOnDelete);
+        setOnDelete,
+        childDisabled,
+        parentDisabled);
   }
 
   /** The same, checked at another time. */
@@ -110,7 +148,9 @@ public record ForeignKeyDefinition(
         isDeferrable,
         notValid,
         matchFull,
-        setOnDelete);
+        setOnDelete,
+        childDisabled,
+        parentDisabled);
   }
 
   /** The same for all rows. */
@@ -126,7 +166,42 @@ public record ForeignKeyDefinition(
         deferrable,
         false,
         matchFull,
-        setOnDelete);
+        setOnDelete,
+        childDisabled,
+        parentDisabled);
+  }
+
+  /** The same with each side disabled or enabled. */
+  public ForeignKeyDefinition disabled(boolean child, boolean parent) {
+    return new ForeignKeyDefinition(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        notValid,
+        matchFull,
+        setOnDelete,
+        child,
+        parent);
+  }
+
+  /** Whether a table has this key, enabled or not. */
+  public boolean isIn(TableDefinition table) {
+    for (ForeignKeyDefinition other : table.foreignKeys()) {
+      if (equals(other.disabled(childDisabled, parentDisabled))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a plan may assume that every referencing row has its parent. */
+  public boolean isTrusted() {
+    return !notValid && !childDisabled && !parentDisabled;
   }
 
   /** What happens to referencing rows. */

@@ -124,7 +124,7 @@ public record TableDefinition(
   }
 
   /** The table with other foreign keys in the place of its own. */
-  TableDefinition withForeignKeys(List<ForeignKeyDefinition> others) {
+  public TableDefinition withForeignKeys(List<ForeignKeyDefinition> others) {
     return new TableDefinition(
         id,
         name,

@@ -145,7 +145,7 @@ final class CatalogChecks {
       }
     }
     for (ForeignKeyDefinition key : after.foreignKeys()) {
-      if (!key.notValid() && !before.foreignKeys().contains(key)) {
+      if (!key.notValid() && !key.isIn(before)) {
         TableDefinition parent = Objects.requireNonNull(catalog.table(key.referencedTableId()));
         checkReferences(new Reference(after, key, parent));
       }

@@ -60,6 +60,19 @@ final class ForeignKeys {
       throw new IllegalStateException("no key of " + parent.name() + " for " + key.name());
     }
 
+    /** The key as it was for an operation, since a transaction can disable it for some of them. */
+    ForeignKeyDefinition keyAt(WriteSet writes, int position) {
+      if (writes.hasCatalogChanges()
+          && writes.catalogAt(position).table(child.id()) instanceof TableDefinition then) {
+        for (ForeignKeyDefinition earlier : then.foreignKeys()) {
+          if (earlier.name().equals(key.name())) {
+            return earlier;
+          }
+        }
+      }
+      return key;
+    }
+
     KeyLookup parents(ConstraintScope scope) {
       return scope.rows().lookup(parent, parentKey().columns());
     }
@@ -250,7 +263,7 @@ final class ForeignKeys {
         TableDefinition child = writes.catalog().table(inserted.table().tableId());
         if (child != null && !child.foreignKeys().isEmpty()) {
           for (Reference reference : of(writes.catalog(), child)) {
-            if (isDue(reference)) {
+            if (isDue(reference) && !reference.keyAt(writes, i).childDisabled()) {
               require(reference, inserted);
             }
           }
@@ -273,6 +286,9 @@ final class ForeignKeys {
    * all referring rows are found first.
    */
   List<Runnable> actions(Reference reference, Release release) {
+    if (reference.keyAt(transaction.writeSet(), release.position()).parentDisabled()) {
+      return List.of();
+    }
     int firstNew = release.firstNew();
     long[] rowIds = release.ended().rowIds();
     Batch keys =
@@ -410,7 +426,8 @@ final class ForeignKeys {
     long[] left = rowIds;
     for (Reference reference : to(transaction.writeSet().catalog(), table)) {
       ReferentialAction action = reference.key().onDelete();
-      if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
+      if (!reference.key().parentDisabled()
+          && (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT)) {
         left = unreferenced(reference, left);
       }
     }

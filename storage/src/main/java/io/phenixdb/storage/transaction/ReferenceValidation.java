@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.state.DatabaseState;
@@ -11,7 +12,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Checks both sides of foreign keys at a commit, where the other side has changed since the
@@ -49,10 +53,10 @@ record ReferenceValidation(
   private void checkParentsStand(Reference reference, TableWriteSet own) {
     boolean isNew =
         own.base() instanceof TableDefinition base
-            && !base.foreignKeys().contains(reference.key())
+            && !reference.key().isIn(base)
             && !reference.key().notValid();
     long[] rowIds =
-        transaction.writeSet().since(0).stream()
+        operations(reference, key -> !key.childDisabled())
             .flatMapToLong(operation ->
                 operation instanceof Operation.Inserted inserted
                         && inserted.table() == own
@@ -76,10 +80,18 @@ record ReferenceValidation(
   }
 
   private void checkNoChildren(Reference reference, TableWriteSet own) {
+    long[] exempt =
+        operations(reference, ForeignKeyDefinition::parentDisabled)
+            .flatMapToLong(operation ->
+                operation instanceof Operation.Ended ended && ended.table() == own
+                    ? Arrays.stream(ended.rowIds())
+                    : LongStream.empty())
+            .sorted()
+            .toArray();
     for (long[] ended : own.endedRows()) {
       forEachKeys(
           reference.parent(),
-          ended,
+          Arrays.stream(ended).filter(rowId -> Arrays.binarySearch(exempt, rowId) < 0).toArray(),
           reference.key().referencedColumns(),
           keys -> {
             BitSet orphaned = parties.referring(reference.child(), reference.key().columns(), keys);
@@ -91,6 +103,14 @@ record ReferenceValidation(
             }
           });
     }
+  }
+
+  /** The operations during which a foreign key was in some state. */
+  private Stream<Operation> operations(Reference reference, Predicate<ForeignKeyDefinition> state) {
+    WriteSet writes = transaction.writeSet();
+    return IntStream.range(0, writes.position())
+        .filter(position -> state.test(reference.keyAt(writes, position)))
+        .mapToObj(writes::operation);
   }
 
   private BitSet parents(Reference reference, Batch keys) {

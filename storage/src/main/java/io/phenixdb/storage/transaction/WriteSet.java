@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * operations. Confined to the transaction's thread until the commit, then read only.
  */
 final class WriteSet {
+  private static final int[] NO_POSITIONS = {};
+
   /** By ascending table id. */
   private final ArrayList<TableWriteSet> tables = new ArrayList<>(1);
 
@@ -28,6 +30,9 @@ final class WriteSet {
   private CatalogVersion base;
   private CatalogVersion catalog;
   private int catalogChanges;
+
+  /** The positions of the catalog changes; those from {@link #catalogChanges} on are unused. */
+  private int[] catalogPositions = NO_POSITIONS;
 
   /** Sequences that this transaction has created or restarted, by id. */
   private final Map<Long, SequenceState> sequences = new TreeMap<>();
@@ -97,6 +102,15 @@ final class WriteSet {
     return catalog;
   }
 
+  /** The catalog under which the operation at a position was done. */
+  CatalogVersion catalogAt(int position) {
+    CatalogVersion found = catalog;
+    for (int i = catalogChanges - 1; i >= 0 && catalogPositions[i] > position; i--) {
+      found = ((Operation.CatalogChanged) operations.get(catalogPositions[i])).before();
+    }
+    return found;
+  }
+
   /** The committed catalog that the transaction started from. */
   CatalogVersion base() {
     return base;
@@ -135,6 +149,10 @@ final class WriteSet {
   }
 
   void changeCatalog(CatalogChange change, CatalogVersion after) {
+    if (catalogChanges == catalogPositions.length) {
+      catalogPositions = Arrays.copyOf(catalogPositions, 2 * catalogChanges + 1);
+    }
+    catalogPositions[catalogChanges] = operations.size();
     operations.add(new Operation.CatalogChanged(catalog, change));
     catalog = after;
     catalogChanges++;

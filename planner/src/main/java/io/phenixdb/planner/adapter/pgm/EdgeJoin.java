@@ -160,7 +160,8 @@ record EdgeJoin(
 
   private boolean isReferenced(List<Integer> columns, VertexTable vertex) {
     for (ForeignKeyDefinition key : path.table().foreignKeys()) {
-      if (key.referencedTableId() == vertex.tableId()
+      if (key.isTrusted()
+          && key.referencedTableId() == vertex.tableId()
           && key.columns().size() == columns.size()
           && pairs(key.columns(), key.referencedColumns())
               .containsAll(pairs(columns, vertex.keyColumns()))) {

@@ -189,7 +189,8 @@ record JoinPattern(
         return true;
       }
       for (ForeignKeyDefinition key : path.table().foreignKeys()) {
-        if (key.referencedTableId() == vertex.tableId()
+        if (key.isTrusted()
+            && key.referencedTableId() == vertex.tableId()
             && key.columns().equals(List.of(column))
             && key.referencedColumns().equals(vertex.keyColumns())) {
           return true;

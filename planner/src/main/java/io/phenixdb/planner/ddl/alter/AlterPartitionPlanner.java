@@ -6,6 +6,7 @@ import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.alter.AddConstraint;
 import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
+import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
@@ -58,6 +59,12 @@ final class AlterPartitionPlanner {
       case AddConstraint add -> add(add.constraint());
       case DropConstraint drop -> drop(drop);
       case SetColumnNotNull set -> setNotNull(set);
+      case NamedAction named
+          when named.action() == NamedAction.Kind.ENABLE_TRIGGER
+              || named.action() == NamedAction.Kind.DISABLE_TRIGGER -> {
+        new TriggerStates(scope, alteration, named).plan(partition.viewId());
+        yield alteration.command(statement.title());
+      }
       default -> throw unsupported();
     };
   }

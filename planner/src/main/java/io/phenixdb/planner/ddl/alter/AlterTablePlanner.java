@@ -62,7 +62,6 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -247,24 +246,8 @@ public final class AlterTablePlanner {
       case NOT_DEFERRABLE -> new ConstraintStates(alteration, action).time(false, false);
       case DEFERRABLE -> new ConstraintStates(alteration, action).time(true, false);
       case DEFERRED -> new ConstraintStates(alteration, action).time(true, true);
-      case ENABLE_TRIGGER, DISABLE_TRIGGER -> {
-        String name = CatalogNames.last(action.name());
-        List<TriggerDefinition> triggers =
-            scope.catalog().triggersOf(alteration.table.id()).stream()
-                .filter(trigger -> name.equals("user") || trigger.name().equals(name))
-                .toList();
-        if (triggers.isEmpty() && !name.equals("user")) {
-          throw StatementErrors.at(
-              action,
-              SqlState.UNDEFINED_OBJECT,
-              "trigger \"%s\" for table \"%s\" does not exist"
-                  .formatted(name, alteration.table.name().name()));
-        }
-        triggers.forEach(trigger ->
-            alteration.after.add(
-                new CatalogChange.PutTrigger(
-                    trigger.disabled(action.action() == NamedAction.Kind.DISABLE_TRIGGER))));
-      }
+      case ENABLE_TRIGGER, DISABLE_TRIGGER ->
+          new TriggerStates(scope, alteration, action).plan(alteration.table.id());
     }
   }
 

@@ -22,9 +22,9 @@ public final class NamedAction extends SyntaxNode {
     DROP_EXPRESSION("ALTER COLUMN", "DROP EXPRESSION"),
     /** The same, and nothing for an ordinary column. */
     DROP_EXPRESSION_IF_EXISTS("ALTER COLUMN", "DROP EXPRESSION IF EXISTS"),
-    /** Switches a trigger on; all of them for the name {@code user}. */
+    /** Switches a trigger on; all of them for the names {@code user} and {@code all}. */
     ENABLE_TRIGGER("ENABLE TRIGGER", ""),
-    /** Switches a trigger off; all of them for the name {@code user}. */
+    /** Switches a trigger off; all of them for the names {@code user} and {@code all}. */
     DISABLE_TRIGGER("DISABLE TRIGGER", ""),
     /** Lets a foreign key be checked at the end of each statement. */
     NOT_DEFERRABLE("ALTER CONSTRAINT", "NOT DEFERRABLE"),
