@@ -95,6 +95,12 @@ Statement SetParameterTail(Span s) :
         LOOKAHEAD({ getToken(1).kind == ROLE && getToken(2).kind != EQ && getToken(2).kind != TO })
         statement = SetRoleTail(s, local) { return statement; }
     |
+        LOOKAHEAD({ getToken(1).kind == SESSION && getToken(2).kind == AUTHORIZATION
+            || getToken(0).kind == SESSION && getToken(1).kind == AUTHORIZATION })
+        [ <SESSION> ] <AUTHORIZATION> { name = new SqlIdentifier("session_authorization", getPos()); }
+        ( <DEFAULT_> | value = ParameterValue() )
+        { return new SetParameter(s.end(this), name, value, local); }
+    |
         LOOKAHEAD(2)
         <CHARACTERISTICS> <AS> <TRANSACTION> mode = TransactionModes()
         { return new SetTransaction(s.end(this), mode, true); }
@@ -158,6 +164,10 @@ Statement ResetStatement() :
     <RESET> { s = span(); }
     (
         <ALL> { return new ResetAll(s.end(this)); }
+    |
+        LOOKAHEAD(2)
+        <SESSION> <AUTHORIZATION>
+        { return new SetParameter(s.end(this), new SqlIdentifier("session_authorization", getPos()), null, false); }
     |
         LOOKAHEAD(2)
         <TIME> <ZONE> { return new SetParameter(s.end(this), new SqlIdentifier("timezone", getPos()), null, false); }

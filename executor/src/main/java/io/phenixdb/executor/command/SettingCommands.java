@@ -103,7 +103,7 @@ public final class SettingCommands {
     }
     if (discard.rest()) {
       context.closeCursors();
-      context.setOption(SettingDefinition.ROLE, null, false);
+      context.setOption(SettingDefinition.SESSION_AUTHORIZATION, null, false);
       context.resetAll();
       context.channels().unlisten(null);
       context.afterCommit(context.session().inbox()::clear);

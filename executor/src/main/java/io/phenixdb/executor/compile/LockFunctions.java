@@ -37,7 +37,8 @@ final class LockFunctions {
   private static RowFunction.Factory take(boolean shared, boolean ofTransaction) {
     return args ->
         (row, out) -> {
-          locks(args).take(key(args, row), shared, ofTransaction, args.context()::checkCancelled);
+          forTaking(args)
+              .take(key(args, row), shared, ofTransaction, args.context()::checkCancelled);
           out.appendString("");
         };
   }
@@ -45,12 +46,19 @@ final class LockFunctions {
   private static RowFunction.Factory tryTake(boolean shared, boolean ofTransaction) {
     return args ->
         (row, out) ->
-            out.appendLong(locks(args).take(key(args, row), shared, ofTransaction, null) ? 1 : 0);
+            out.appendLong(
+                forTaking(args).take(key(args, row), shared, ofTransaction, null) ? 1 : 0);
   }
 
   private static RowFunction.Factory release(boolean shared) {
     return args ->
         (row, out) -> out.appendLong(locks(args).release(key(args, row), shared) ? 1 : 0);
+  }
+
+  /** A lock can block writers, so it takes more than the right to read. */
+  private static SessionLocks forTaking(Arguments args) {
+    args.context().sessions().refuseReadOnlyToken("take advisory locks");
+    return locks(args);
   }
 
   private static SessionLocks locks(Arguments args) {

@@ -94,6 +94,7 @@ final class SessionFunctions {
       case PG_NOTIFY ->
           args ->
               (row, out) -> {
+                requireMayNotify(args.context());
                 String channel = args.isNull(0, row) ? "" : args.string(0, row);
                 String payload = args.isNull(1, row) ? "" : args.string(1, row);
                 args.context().sessions().channels().send(channel, payload);
@@ -140,6 +141,15 @@ final class SessionFunctions {
       long time = last[0] >>> 12 << 16 | 0x7000 | last[0] & 0xFFF;
       append(out, new UUID(time, UUID.randomUUID().getLeastSignificantBits()));
     };
+  }
+
+  /** A trigger may announce a change that the token allows. */
+  private static void requireMayNotify(EvaluationContext context) {
+    if (context.sessions().isNarrowed() && !context.inTrigger()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a narrowed token cannot send notifications");
+    }
   }
 
   private static void sleep(double seconds, EvaluationContext context) {

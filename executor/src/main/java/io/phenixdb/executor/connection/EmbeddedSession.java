@@ -136,7 +136,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   private SessionView newView() {
     return new SessionView(
         role.current(),
-        user,
+        role.user(),
         schema(),
         services.databaseName(),
         services.version(),

@@ -41,6 +41,15 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public void refuseReadOnlyToken(String action) {
+    if (session.identity().limits().isReadOnly()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a token that allows only SELECT cannot " + action);
+    }
+  }
+
+  @Override
   public boolean cancel(long sessionId) {
     SessionInfo other = allowed(sessionId);
     if (other != null) {

@@ -92,6 +92,7 @@ final class SessionOptions {
   private String get(SettingDefinition setting) {
     return switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> session.schemas().pathText();
+      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().user();
       case SettingDefinition.AUTOCOMMIT -> onOff(session.autoCommit());
       case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(session.isolation());
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
@@ -225,6 +226,7 @@ final class SessionOptions {
             case SettingDefinition.AUTOCOMMIT,
                 SettingDefinition.TRANSACTION_ISOLATION,
                 SettingDefinition.TRANSACTION_READ_ONLY,
+                SettingDefinition.SESSION_AUTHORIZATION,
                 SettingDefinition.ENABLE_EXTERNAL_ACCESS ->
                 true;
             default -> false;
@@ -306,6 +308,7 @@ final class SessionOptions {
               setting.name() + " stays off until the session ends; connect again");
         }
       }
+      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().requireMayAuthorize(value);
       case SettingDefinition.REQUIRE_LEADER -> {
         if (value.equals("on")) {
           session.leader().requireLeading();
@@ -337,6 +340,7 @@ final class SessionOptions {
           transactions.setLatest(value.equals(SettingDefinition.LINEARIZABLE));
       case SettingDefinition.MAX_STALENESS -> transactions.setStaleMillis(Long.parseLong(value));
       case SettingDefinition.REQUIRE_LEADER -> session.leader().set(on);
+      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().authorize(value);
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.CATALOG_NAMES ->

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.Identity;
-import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -13,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * for {@link #current}.
  */
 final class SessionRole {
-  private final String user;
+  private final String login;
+
+  /** The login user, or whom SET SESSION AUTHORIZATION has named. */
+  private String user;
+
   private final boolean hasToken;
   private final StatementPreparer preparer;
   private final Supplier<Catalog> catalog;
@@ -28,7 +31,8 @@ final class SessionRole {
 
   SessionRole(
       Identity identity, StatementPreparer preparer, Supplier<Catalog> catalog, Runnable onChange) {
-    this.user = identity.user();
+    this.login = identity.user();
+    this.user = login;
     this.hasToken = identity.token() != null;
     this.current = user;
     this.chosen = user;
@@ -51,25 +55,50 @@ final class SessionRole {
     return now.access().isSuperuser(preparer.rightsOf(name, now));
   }
 
-  /** SET ROLE; null returns to the user. */
-  void set(@Nullable String name) {
+  String user() {
+    return user;
+  }
+
+  /** Checks SET SESSION AUTHORIZATION; the empty name stands for the login user. */
+  void requireMayAuthorize(String name) {
+    boolean other = !name.isEmpty() && !name.equals(login);
+    requireMayChange(other ? name : null);
+    if (other && !isSuperuser(login)) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: only a superuser may set the session authorization");
+    }
+  }
+
+  /** Changes the session's user, but not its role; the empty name stands for the login user. */
+  void authorize(String name) {
+    user = name.isEmpty() ? login : name;
+  }
+
+  private void requireMayChange(@Nullable String name) {
     if (acting) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a SECURITY DEFINER function cannot set the role");
     }
-    String wanted = name == null ? user : name;
-    if (hasToken && !wanted.equals(user)) {
+    if (hasToken && name != null && !name.equals(login)) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a session with a token cannot change its role");
     }
-    AccessControl access = catalog.get().access();
-    if (name != null && access.role(name) == null) {
+    if (name != null && catalog.get().access().role(name) == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
     }
-    if (!isSuperuser(user) && !access.withMemberships(user).contains(wanted)) {
+  }
+
+  /** SET ROLE; null returns to the user. */
+  void set(@Nullable String name) {
+    requireMayChange(name);
+    String wanted = name == null ? user : name;
+    if (name != null
+        && !isSuperuser(user)
+        && !catalog.get().access().withMemberships(user).contains(wanted)) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: user " + user + " is no member of role " + wanted);

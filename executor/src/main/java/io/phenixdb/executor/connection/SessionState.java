@@ -38,7 +38,9 @@ public record SessionState(
     if (!Objects.equals(
         before.get(SettingDefinition.REPLICATION_ROLE),
         settings.get(SettingDefinition.REPLICATION_ROLE))) {
-      session.setRole(null); // The user may have had the right to it before SET ROLE.
+      // The login user may have had the right to it before it took another role.
+      session.setOption(SettingDefinition.SESSION_AUTHORIZATION, "");
+      before.put(SettingDefinition.SESSION_AUTHORIZATION, "");
     }
     before.keySet().stream()
         .filter(name -> !settings.containsKey(name))
@@ -50,7 +52,7 @@ public record SessionState(
       session.options().adopt(name, value);
     });
     if (!role.equals(session.role())) {
-      session.setRole(role.equals(session.user()) ? null : role);
+      session.setRole(role.equals(session.roles().user()) ? null : role);
     }
     session.view().sequences().replace(sequences);
   }

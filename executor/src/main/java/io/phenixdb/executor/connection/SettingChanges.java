@@ -79,15 +79,17 @@ final class SettingChanges {
     } else {
       record(setting, local, change);
     }
+    if (setting.equals(SettingDefinition.SESSION_AUTHORIZATION)) {
+      set(SettingDefinition.ROLE, null, local);
+    }
   }
 
   /** Runs SET for a caller outside of any statement. */
   void setBetweenStatements(String name, String value) {
     session.locked(() -> {
-      if (session.inTransaction()) {
-        set(name, value, false);
-      } else {
-        session.options().change(SettingDefinition.nameOf(name), value);
+      set(name, value, false);
+      if (!session.inTransaction()) {
+        effects.end(true);
       }
     });
   }

@@ -90,6 +90,11 @@ public interface EvaluationContext {
   /** What the statement may do to sessions. */
   SessionControl sessions();
 
+  /** Whether a trigger runs the statement. */
+  default boolean inTrigger() {
+    return false;
+  }
+
   /** Exports the snapshot of the statement, and returns its identifier. */
   String exportSnapshot();
 

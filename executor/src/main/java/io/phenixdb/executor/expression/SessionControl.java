@@ -18,6 +18,9 @@ public interface SessionControl {
     return false;
   }
 
+  /** Raises 42501 if the session's token allows only SELECT; {@code action} is a side effect. */
+  default void refuseReadOnlyToken(String action) {}
+
   /**
    * Cancels what a session runs.
    *

@@ -201,6 +201,13 @@ final class ForwardingSession implements TransactionalSession {
   @Override
   public String option(String name) {
     return locked(() -> {
+      if (name.equals(
+          SettingDefinition
+              .SESSION_AUTHORIZATION)) { // A leader of an earlier release does not know it.
+        return route.pendingState() instanceof SessionState state
+            ? state.settings().getOrDefault(name, user())
+            : local.option(name);
+      }
       if (route.held() == null) {
         return control(Operation.OPTION, name);
       }

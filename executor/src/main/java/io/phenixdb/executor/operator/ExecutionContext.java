@@ -203,6 +203,11 @@ public final class ExecutionContext implements EvaluationContext {
     return routines;
   }
 
+  @Override
+  public boolean inTrigger() {
+    return routines.inTrigger();
+  }
+
   /** Lets no other thread help: a plan that calls an interpreted function uses the session. */
   public void keepToThread() {
     alone = true;
@@ -490,6 +495,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
+    sessions().refuseReadOnlyToken("change a sequence");
     long first = transaction.nextSequenceValues(sequenceId, count);
     long increment = count == 1 ? 0 : sequenceIncrement(sequenceId);
     session.sequences().taken(sequenceId, first + (count - 1) * increment);
@@ -498,6 +504,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public void setSequenceValue(long sequenceId, long value, boolean taken) {
+    sessions().refuseReadOnlyToken("change a sequence");
     transaction.setSequence(sequenceId, value, taken);
     if (taken) {
       session.sequences().taken(sequenceId, value);

@@ -38,4 +38,9 @@ public interface Routines {
 
   /** The triggers for one modification; the caller closes them. */
   Triggers triggers();
+
+  /** Whether the function of a trigger is running. */
+  default boolean inTrigger() {
+    return false;
+  }
 }

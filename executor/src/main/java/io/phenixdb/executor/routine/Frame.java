@@ -4,6 +4,7 @@ import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ final class Frame {
   private final long owner;
   private final boolean topLevel;
   private int openHandlers;
+
+  /** The table of the trigger whose WHEN condition this evaluates, or null. */
+  private @Nullable QualifiedName conditionOn;
 
   /**
    * A call.
@@ -24,6 +28,13 @@ final class Frame {
     this.function = function;
     this.owner = owner;
     this.topLevel = topLevel;
+  }
+
+  /** The frame for the trigger's WHEN condition, which is a stored definition of its table. */
+  Frame ofCondition(QualifiedName table) {
+    Frame frame = new Frame(function, owner, false);
+    frame.conditionOn = table;
+    return frame;
   }
 
   FunctionDefinition definition() {
@@ -57,6 +68,9 @@ final class Frame {
   /** What its statements are planned with. */
   PlanningContext planning(RoutineHost host) {
     PlanningContext session = host.planning();
+    if (conditionOn != null) {
+      return session.inside(conditionOn, owner);
+    }
     FunctionDefinition.Options options = definition().traits();
     if (!(function.site() instanceof InterpretedFunction.Site site)) {
       return session;

@@ -47,6 +47,7 @@ public final class RoutineRunner implements Routines {
   private final RoutineHost host;
   private final RoutineCache cache;
   private int depth;
+  private int triggerDepth;
 
   /** How many of the running statements of routines read tables. */
   private int readers;
@@ -267,7 +268,8 @@ public final class RoutineRunner implements Routines {
   }
 
   private boolean holds(TriggerCall call, String condition) {
-    Statements statements = new Statements(this, host, cache, frame(call));
+    Statements statements =
+        new Statements(this, host, cache, frame(call).ofCondition(call.table().name()));
     readers++;
     try {
       return statements.holds(
@@ -292,6 +294,7 @@ public final class RoutineRunner implements Routines {
             call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
     boolean counts = call.trigger().before() && call.trigger().eachRow();
     readers++;
+    triggerDepth++;
     try {
       List<Row> rows =
           interpret(
@@ -305,7 +308,13 @@ public final class RoutineRunner implements Routines {
       return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
     } finally {
       readers--;
+      triggerDepth--;
     }
+  }
+
+  @Override
+  public boolean inTrigger() {
+    return triggerDepth > 0;
   }
 
   private Frame frame(TriggerCall call) {

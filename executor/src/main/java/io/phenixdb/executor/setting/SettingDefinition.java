@@ -57,6 +57,7 @@ public record SettingDefinition(
   /** The value of {@link #READ_CONSISTENCY} for which the other nodes are asked. */
   public static final String LINEARIZABLE = "linearizable";
 
+  public static final String SESSION_AUTHORIZATION = "session_authorization";
   public static final String LOG_MIN_DURATION = "log_min_duration_statement";
   public static final String APPLICATION_NAME = "application_name";
   public static final String TRANSACTION_ISOLATION = "transaction_isolation";
@@ -253,6 +254,7 @@ public record SettingDefinition(
             "Threads that may work for one statement at a time; 0 means one a core, 1 that the"
                 + " statement's own does it all.",
             SettingDefinition::threads),
+        free(SESSION_AUTHORIZATION, "", "The session's user, which a superuser may change."),
         new SettingDefinition(
             REPLICATION_ROLE,
             "origin",

@@ -89,8 +89,7 @@ final class CatalogModel {
   private Set<Privilege> privileges(QualifiedName name, SecuredObject.Kind kind, long id) {
     AccessControl access = catalog.access();
     boolean reachable =
-        name.schema().equals(Catalog.DEFAULT_SCHEMA)
-            || access.has(session.role(), Privilege.USAGE, SecuredObject.schema(name.schema()));
+        access.has(session.role(), Privilege.USAGE, SecuredObject.schema(name.schema()));
     return ACTIONS.stream()
         .filter(
             action -> reachable && access.has(session.role(), action, SecuredObject.of(kind, id)))

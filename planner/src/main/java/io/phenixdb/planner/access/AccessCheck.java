@@ -1,5 +1,6 @@
 package io.phenixdb.planner.access;
 
+import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
@@ -16,6 +17,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the user of a planning context may do; each check raises 42501 when it may not. Stateless
@@ -61,6 +63,7 @@ public final class AccessCheck {
   private final AccessControl access;
   private final String user;
   private final boolean externalAccess;
+  private final @Nullable DefinitionScope definition;
   private final TokenRules token;
 
   /** Checks for the user of a context. */
@@ -69,6 +72,7 @@ public final class AccessCheck {
     this.access = catalog.access();
     this.user = context.user();
     this.externalAccess = context.externalAccess();
+    this.definition = context.definition();
     this.token = new TokenRules(context);
   }
 
@@ -101,6 +105,10 @@ public final class AccessCheck {
       token.require(privilege, object.kind(), qualified);
     }
     requireUsage(schema);
+    requireGranted(privilege, object, name);
+  }
+
+  private void requireGranted(Privilege privilege, SecuredObject object, Object name) {
     if (!access.has(user, privilege, object)) {
       String words = object.kind().words() + " " + name;
       throw refused(
@@ -138,18 +146,24 @@ public final class AccessCheck {
           SecuredObject.of(Kind.FUNCTION, function.id()),
           function.name().schema(),
           function.name());
-    } else if (function.traits().definer()) {
+    } else if (function.traits().definer() || !wasReachedByAuthor(function)) {
       requireUsage(function.name().schema());
     }
   }
 
+  /**
+   * The author of a view, policy or constraint needed USAGE for its calls, so its readers do not.
+   * The body of a function is not checked when it is written, and vouches only for its own schema.
+   */
+  private boolean wasReachedByAuthor(FunctionDefinition function) {
+    return definition != null
+        && (!(catalog.function(definition.objectId()) instanceof FunctionDefinition caller)
+            || caller.name().schema().equals(function.name().schema()));
+  }
+
   /** Refuses who may not define foreign tables on a server. */
   public void requireServer(ForeignServer server) {
-    require(
-        Privilege.USAGE,
-        SecuredObject.of(Kind.SERVER, server.id()),
-        Catalog.DEFAULT_SCHEMA,
-        server.name());
+    requireGranted(Privilege.USAGE, SecuredObject.of(Kind.SERVER, server.id()), server.name());
   }
 
   /** Refuses who may not draw from a sequence. */
@@ -204,10 +218,8 @@ public final class AccessCheck {
     }
   }
 
-  /** Everybody may reach the default schema. */
   private void requireUsage(String schema) {
-    if (!schema.equals(Catalog.DEFAULT_SCHEMA)
-        && !access.has(user, Privilege.USAGE, SecuredObject.schema(schema))) {
+    if (!access.has(user, Privilege.USAGE, SecuredObject.schema(schema))) {
       throw refused(
           "user "
               + user

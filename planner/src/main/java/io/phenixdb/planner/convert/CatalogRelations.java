@@ -31,6 +31,7 @@ import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -120,6 +121,11 @@ final class CatalogRelations implements Relations {
   @Override
   public <T> T inside(FunctionDefinition function, Supplier<T> binding) {
     return user.as(context().inside(function), binding);
+  }
+
+  @Override
+  public <T> T inside(TypeDefinition domain, Supplier<T> binding) {
+    return user.as(context().inside(domain.name(), domain.id()), binding);
   }
 
   @Override

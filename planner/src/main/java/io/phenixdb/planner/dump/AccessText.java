@@ -159,7 +159,8 @@ final class AccessText {
             statements.add(
                 "REVOKE EXECUTE ON FUNCTION " + RoutineText.signature(each) + " FROM PUBLIC"));
     while (!open.isEmpty()) {
-      AccessControl soFar = new AccessControl(access.roles(), given, access.owners(), List.of());
+      AccessControl soFar =
+          new AccessControl(access.roles(), given, access.owners(), List.of(), false);
       Map<Boolean, List<PrivilegeGrant>> possible =
           open.stream()
               .collect(
@@ -180,6 +181,9 @@ final class AccessText {
       }
       given.addAll(next);
       open = requireNonNull(possible.get(false));
+    }
+    if (access.defaultSchemaRestricted()) {
+      statements.add("REVOKE USAGE ON SCHEMA " + Catalog.DEFAULT_SCHEMA + " FROM PUBLIC");
     }
     return statements;
   }

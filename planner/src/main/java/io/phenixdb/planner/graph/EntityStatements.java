@@ -25,7 +25,6 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.TokenLimits;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -359,7 +358,6 @@ public final class EntityStatements {
   private boolean mayRead(QualifiedName name, SecuredObject.Kind kind, long id) {
     AccessControl access = context.catalog().access();
     return access.has(context.user(), Privilege.SELECT, SecuredObject.of(kind, id))
-        && (name.schema().equals(Catalog.DEFAULT_SCHEMA)
-            || access.has(context.user(), Privilege.USAGE, SecuredObject.schema(name.schema())));
+        && access.has(context.user(), Privilege.USAGE, SecuredObject.schema(name.schema()));
   }
 }

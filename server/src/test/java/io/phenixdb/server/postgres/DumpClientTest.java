@@ -43,7 +43,7 @@ class DumpClientTest {
   }
 
   private Programs programs(RunningServer server) {
-    return new Programs(server, folder, "me", "");
+    return new Programs(server, folder, "me", "my own password");
   }
 
   /** What psql has to complain of when it runs a script. */
@@ -122,6 +122,50 @@ class DumpClientTest {
     assertTrue(dump.contains("-- WARNING: pg_dump leaves out the PARTITION BY of main.log"), dump);
     assertTrue(dump.contains("GROUPS BETWEEN 1 PRECEDING"), dump);
     assertFalse(programs(source).run("\\d reading", "psql", "-X").contains("Rules"));
+  }
+
+  @Test
+  void everyKindOfPrivilegeIsRestored() throws Exception {
+    for (RunningServer server : List.of(source, target)) {
+      server.run(
+          "CREATE USER me SUPERUSER PASSWORD 'my own password'",
+          "CREATE ROLE ann",
+          "CREATE ROLE bob");
+    }
+    assertEquals("", psql(source, resource("privileges.sql")));
+    assertEquals("", psql(target, dump(source)));
+    String question =
+        "SELECT statement FROM sys.dump WHERE statement ~ '^(GRANT|REVOKE)|ann$' ORDER BY 1";
+    String privileges = programs(source).run(question, "psql", "-XAt");
+    assertTrue(
+        privileges.contains("REVOKE EXECUTE") && privileges.contains("REVOKE USAGE"), privileges);
+    assertEquals(privileges, programs(target).run(question, "psql", "-XAt"));
+  }
+
+  @Test
+  void circularRowsLoadWithDisabledTriggers() throws Exception {
+    source.run(
+        "CREATE TABLE hen (id INT PRIMARY KEY, egg INT)",
+        "CREATE TABLE egg (id INT PRIMARY KEY, hen INT REFERENCES hen)",
+        "INSERT INTO hen VALUES (1, 2)",
+        "INSERT INTO egg VALUES (2, 1)",
+        "ALTER TABLE hen ADD FOREIGN KEY (egg) REFERENCES egg");
+    assertEquals("", psql(target, dump(source, "--schema-only")));
+    assertEquals("", dump(source, "-Fc", "-f", "all.dump"));
+    assertEquals(
+        "",
+        programs(target)
+            .run(
+                "",
+                "pg_restore",
+                "-d",
+                "memory",
+                "-1",
+                "--data-only",
+                "--disable-triggers",
+                "all.dump"));
+    assertEquals(dump(source), dump(target));
+    assertTrue(psql(target, "DELETE FROM hen").contains("foreign key"));
   }
 
   private static String resource(String name) throws IOException {

@@ -74,6 +74,7 @@ class SessionStateTest {
             "DO $$ BEGIN SET app.tenant = 'east'; END $$",
             "SELECT inside(false)",
             "SET ROLE clerk",
+            "SET SESSION AUTHORIZATION clerk",
             "SET search_path = north",
             "SET SCHEMA 'north'",
             "SET TIME ZONE 'Asia/Tokyo'",
@@ -243,7 +244,7 @@ class SessionStateTest {
         "SELECT pg_advisory_lock(7)",
         "SET app.tenant = 'east'",
         "SET search_path = north",
-        "SET ROLE clerk",
+        "SET SESSION AUTHORIZATION clerk",
         "DISCARD ALL",
         "BEGIN",
         "ROLLBACK");

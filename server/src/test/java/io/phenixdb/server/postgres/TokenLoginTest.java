@@ -138,6 +138,57 @@ class TokenLoginTest {
     return assertThrows(SQLException.class, () -> value(connection, sql), sql).getSQLState();
   }
 
+  @Test
+  void aReadOnlyTokenHasNoSideEffects() throws SQLException {
+    running.run(
+        "CREATE SEQUENCE numbers",
+        "CREATE VIEW drawing AS SELECT nextval('numbers')",
+        "CREATE VIEW rewinding AS SELECT setval('numbers', 9)",
+        "CREATE VIEW ringing AS SELECT pg_notify('jobs', '')");
+    String token = asAdmin("CREATE TOKEN reader ALLOW SELECT");
+    try (Connection driver = jdbc("", token);
+        Connection postgres = running.connect("user", "admin", "password", token)) {
+      for (String sql :
+          List.of(
+              "SELECT pg_notify('jobs', '')",
+              "DO $$ BEGIN PERFORM pg_notify('jobs', ''); END $$",
+              "SELECT * FROM ringing",
+              "SELECT nextval('numbers')",
+              "SELECT setval('numbers', 9)",
+              "SELECT * FROM drawing",
+              "SELECT * FROM rewinding",
+              "SELECT pg_advisory_lock(1)",
+              "SELECT pg_try_advisory_xact_lock_shared(1)",
+              "SELECT pg_stat_statements_reset()",
+              "SELECT pg_terminate_backend(0)",
+              "SELECT * FROM salary FOR UPDATE",
+              "SET SESSION AUTHORIZATION app")) {
+        assertEquals("42501", state(driver, sql), sql);
+        assertEquals("42501", state(postgres, sql), sql);
+      }
+    }
+  }
+
+  @Test
+  void aNarrowedTokenNotifiesOnlyThroughATrigger() throws SQLException {
+    running.run(
+        "CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_notify('jobs', ''); RETURN NEW; END $$",
+        "CREATE TRIGGER told AFTER INSERT ON ticket FOR EACH ROW EXECUTE FUNCTION tell()");
+    try (Connection north = jdbc("", asAdmin(NORTH))) {
+      assertEquals("3", value(north, "INSERT INTO ticket VALUES (3, 'north') RETURNING id"));
+      assertEquals("42501", state(north, "SELECT pg_notify('jobs', '')"));
+    }
+  }
+
+  @Test
+  void onlyASuperuserSetsTheSessionAuthorization() throws SQLException {
+    try (Connection app = jdbc("app", "of app")) {
+      assertEquals("42501", state(app, "SET SESSION AUTHORIZATION other"));
+      assertEquals(
+          "42501", state(app, "SELECT set_config('session_authorization', 'admin', false)"));
+    }
+  }
+
   private String loginState(String token) {
     return assertThrows(SQLException.class, () -> jdbc("", token)).getSQLState();
   }

@@ -22,21 +22,32 @@ import org.jspecify.annotations.Nullable;
  * @param roles by name, each once
  * @param grants each grantee, privilege and object once
  * @param tokens each behind the token that created it
+ * @param defaultSchemaRestricted whether {@link #DEFAULT_USAGE} was revoked
  */
 public record AccessControl(
     List<RoleDefinition> roles,
     List<PrivilegeGrant> grants,
     List<ObjectOwner> owners,
-    List<TokenDefinition> tokens) {
+    List<TokenDefinition> tokens,
+    boolean defaultSchemaRestricted) {
   /** The grantee that stands for every role. */
   public static final String PUBLIC = "public";
 
   /** The user of a session that gave none. */
   public static final String NO_USER = "";
 
+  /** The grant that a new database has without listing it: everybody may use the default schema. */
+  public static final PrivilegeGrant DEFAULT_USAGE =
+      new PrivilegeGrant(
+          PUBLIC,
+          Privilege.USAGE,
+          SecuredObject.schema(SecuredObject.DEFAULT_SCHEMA),
+          false,
+          NO_USER);
+
   /** No role: everything is allowed. */
   public static final AccessControl OPEN =
-      new AccessControl(List.of(), List.of(), List.of(), List.of());
+      new AccessControl(List.of(), List.of(), List.of(), List.of(), false);
 
   public AccessControl {
     roles = List.copyOf(roles);
@@ -96,7 +107,10 @@ public record AccessControl(
 
   /** Whether a user has a privilege: as superuser, owner, grantee, member of one, or PUBLIC. */
   public boolean has(String user, Privilege privilege, SecuredObject object) {
-    return has(user, privilege, object, false);
+    return (!defaultSchemaRestricted
+            && privilege == Privilege.USAGE
+            && object.equals(DEFAULT_USAGE.object()))
+        || has(user, privilege, object, false);
   }
 
   /** Whether a user may grant a privilege to others. */
@@ -130,7 +144,8 @@ public record AccessControl(
     List<RoleDefinition> changed = new ArrayList<>(roles);
     changed.removeIf(known -> known.name().equals(role.name()));
     changed.add(role);
-    AccessControl after = new AccessControl(changed, grants, owners, tokens);
+    AccessControl after =
+        new AccessControl(changed, grants, owners, tokens, defaultSchemaRestricted);
     for (RoleDefinition.Membership membership : role.memberOf()) {
       if (after.role(membership.role()) == null) {
         throw unknown(membership.role());
@@ -180,7 +195,8 @@ public record AccessControl(
         changed,
         grants,
         owners,
-        tokens.stream().filter(token -> !token.role().equals(name)).toList());
+        tokens.stream().filter(token -> !token.role().equals(name)).toList(),
+        defaultSchemaRestricted);
   }
 
   /** With a privilege granted; a grant option that was there stays. */
@@ -196,7 +212,12 @@ public record AccessControl(
     List<PrivilegeGrant> changed = new ArrayList<>(grants);
     changed.removeIf(known -> known.isSameRight(grant));
     changed.add(grant);
-    return new AccessControl(roles, changed, owners, tokens);
+    return new AccessControl(
+        roles,
+        changed,
+        owners,
+        tokens,
+        defaultSchemaRestricted && !grant.isSameRight(DEFAULT_USAGE));
   }
 
   /** Without a privilege, or with {@code grantable} without the right to grant it alone. */
@@ -211,7 +232,12 @@ public record AccessControl(
                 known.grantee(), known.privilege(), known.object(), false, known.grantor()));
       }
     }
-    return new AccessControl(roles, changed, owners, tokens);
+    return new AccessControl(
+        roles,
+        changed,
+        owners,
+        tokens,
+        defaultSchemaRestricted || (revoked.isSameRight(DEFAULT_USAGE) && !revoked.grantable()));
   }
 
   /** With another owner of an object. */
@@ -221,7 +247,7 @@ public record AccessControl(
     }
     List<ObjectOwner> changed = new ArrayList<>(ownersBut(owner.object()));
     changed.add(owner);
-    return new AccessControl(roles, grants, changed, tokens);
+    return new AccessControl(roles, grants, changed, tokens, defaultSchemaRestricted);
   }
 
   /** Without what was said of an object that is gone. */
@@ -230,7 +256,8 @@ public record AccessControl(
         roles,
         grants.stream().filter(grant -> !grant.object().equals(object)).toList(),
         ownersBut(object),
-        tokens);
+        tokens,
+        defaultSchemaRestricted);
   }
 
   /** With what was said of one object said of another. */
@@ -247,7 +274,8 @@ public record AccessControl(
         owners.stream()
             .map(owner -> owner.object().equals(from) ? new ObjectOwner(to, owner.owner()) : owner)
             .toList(),
-        tokens);
+        tokens,
+        defaultSchemaRestricted);
   }
 
   /** A token, or null. */
@@ -283,7 +311,11 @@ public record AccessControl(
           SqlState.UNDEFINED_OBJECT, "token " + token.parent() + " was revoked");
     }
     return new AccessControl(
-        roles, grants, owners, Stream.concat(tokens.stream(), Stream.of(token)).toList());
+        roles,
+        grants,
+        owners,
+        Stream.concat(tokens.stream(), Stream.of(token)).toList(),
+        defaultSchemaRestricted);
   }
 
   /** Without a token and the tokens that derive from it. */
@@ -293,7 +325,8 @@ public record AccessControl(
         roles,
         grants,
         owners,
-        tokens.stream().filter(token -> !family.contains(token.name())).toList());
+        tokens.stream().filter(token -> !family.contains(token.name())).toList(),
+        defaultSchemaRestricted);
   }
 
   /** The SCRAM verifiers of a role's password, if it has one, and then of its tokens. */

@@ -11,6 +11,9 @@ import java.util.Set;
  */
 public record SecuredObject(Kind kind, long id, String schema) {
 
+  /** The name of the schema that every database has. */
+  public static final String DEFAULT_SCHEMA = "main";
+
   /** What the object is. */
   public enum Kind {
     /** A schema, known by its name. */

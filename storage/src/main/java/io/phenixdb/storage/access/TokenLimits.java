@@ -39,6 +39,11 @@ public record TokenLimits(
     return !equals(NONE);
   }
 
+  /** Whether SELECT is the only action. */
+  public boolean isReadOnly() {
+    return actions.size() == 1 && actions.getFirst() == Privilege.SELECT;
+  }
+
   /** Whether an action is allowed on a table or view. */
   public boolean allows(Privilege action, String schema, String name) {
     return (actions.isEmpty() || actions.contains(action))

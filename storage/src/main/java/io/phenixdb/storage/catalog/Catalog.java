@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
+import io.phenixdb.storage.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Catalog {
   /** The schema that exists from the start and that unqualified names fall into. */
-  String DEFAULT_SCHEMA = "main";
+  String DEFAULT_SCHEMA = SecuredObject.DEFAULT_SCHEMA;
 
   /** What the names of schemas for temporary tables begin with; the session's number follows. */
   String TEMPORARY_SCHEMA_PREFIX = "temp$";

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas names, the default schema included
  * @param sharding null for a database without shards
+ * @param defaultSchemaRestricted whether USAGE on the default schema was revoked from PUBLIC
  */
 public record CatalogContents(
     long version,
@@ -39,7 +40,8 @@ public record CatalogContents(
     List<Collation> collations,
     List<ForeignServer> servers,
     List<TokenDefinition> tokens,
-    @Nullable Sharding sharding) {
+    @Nullable Sharding sharding,
+    boolean defaultSchemaRestricted) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);

@@ -182,7 +182,11 @@ public final class CatalogVersion implements Catalog {
     contents.collations().forEach(collation -> editor.collations.put(collation.name(), collation));
     editor.access =
         new AccessControl(
-            contents.roles(), contents.grants(), contents.owners(), contents.tokens());
+            contents.roles(),
+            contents.grants(),
+            contents.owners(),
+            contents.tokens(),
+            contents.defaultSchemaRestricted());
     editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
     return new CatalogVersion(contents.version(), editor);
@@ -224,7 +228,8 @@ public final class CatalogVersion implements Catalog {
         List.copyOf(collations.values()),
         servers,
         access.tokens(),
-        sharding.hasShards() ? sharding : null);
+        sharding.hasShards() ? sharding : null,
+        access.defaultSchemaRestricted());
   }
 
   /**

@@ -41,7 +41,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 14;
+  private static final long FORMAT_VERSION = 15;
+
+  /** The version of a catalog without any of the members that came with version 15. */
+  private static final long FOURTEENTH_VERSION = 14;
 
   /** The version of a catalog without shards, which came with version 14. */
   private static final long THIRTEENTH_VERSION = 13;
@@ -118,8 +121,12 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (catalog.sharding() != null) {
+    if (catalog.defaultSchemaRestricted()
+        || foreignKeys(catalog).anyMatch(key -> key.childDisabled() || key.parentDisabled())) {
       return FORMAT_VERSION;
+    }
+    if (catalog.sharding() != null) {
+      return FOURTEENTH_VERSION;
     }
     if (!catalog.servers().isEmpty() || !catalog.tokens().isEmpty()) {
       return THIRTEENTH_VERSION;

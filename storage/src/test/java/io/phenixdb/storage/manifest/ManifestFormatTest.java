@@ -3,6 +3,7 @@ package io.phenixdb.storage.manifest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -260,6 +261,19 @@ class ManifestFormatTest {
     assertEquals(6L, writtenVersion(withForeignKey(ReferentialAction.RESTRICT, null)));
     assertEquals(
         6L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, ReferentialAction.RESTRICT)));
+  }
+
+  @Test
+  void disabledForeignKeysAndARestrictedDefaultSchemaNeedVersion15() throws IOException {
+    CatalogVersion plain = withForeignKey(ReferentialAction.CASCADE, null);
+    TableDefinition table = plain.table(1);
+    TableDefinition disabled =
+        table.withForeignKeys(List.of(table.foreignKeys().getFirst().disabled(false, true)));
+    assertEquals(15L, writtenVersion(plain.apply(new CatalogChange.AlterTable(disabled), 2)));
+    assertEquals(
+        15L,
+        writtenVersion(
+            plain.apply(new CatalogChange.RevokePrivilege(AccessControl.DEFAULT_USAGE), 2)));
   }
 
   private static CatalogVersion withForeignKey(

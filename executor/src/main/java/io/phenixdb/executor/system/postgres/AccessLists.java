@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Privileges in the form {@code grantee=letters/grantor}. Stateless. */
@@ -22,6 +23,7 @@ final class AccessLists {
           Privilege.DELETE,
           Privilege.TRUNCATE,
           Privilege.REFERENCES,
+          Privilege.EXECUTE,
           Privilege.USAGE,
           Privilege.CREATE);
 
@@ -30,7 +32,7 @@ final class AccessLists {
   /** Who was granted something by whom. */
   private record Parties(String grantee, String grantor) {}
 
-  /** Who may do what with an object; null where nothing was granted, so that its owner may all. */
+  /** Who may do what with an object; null while that is the default for its kind. */
   static @Nullable List<String> of(CatalogObjects objects, @Nullable SecuredObject object) {
     if (object == null) {
       return null;
@@ -38,17 +40,29 @@ final class AccessLists {
     String owner = objects.principals().owner(object);
     Map<Parties, Map<Privilege, Boolean>> granted = new LinkedHashMap<>();
     for (PrivilegeGrant grant : objects.catalog().access().grants()) {
-      if (grant.object().equals(object)) {
+      if (grant.object().equals(object) && !grant.grantee().equals(owner)) {
         String grantee = grant.grantee().equals(AccessControl.PUBLIC) ? "" : grant.grantee();
-        String grantor = grant.grantor().equals(AccessControl.NO_USER) ? owner : grant.grantor();
+        String grantor =
+            objects.catalog().access().owns(grant.grantor(), object) ? owner : grant.grantor();
         granted
             .computeIfAbsent(
                 new Parties(grantee, grantor), parties -> new EnumMap<>(Privilege.class))
             .put(grant.privilege(), grant.grantable());
       }
     }
-    if (granted.isEmpty()) {
+    boolean isFunction = object.kind() == SecuredObject.Kind.FUNCTION;
+    boolean isDefaultSchema = object.equals(AccessControl.DEFAULT_USAGE.object());
+    boolean restricted =
+        isFunction
+            ? Objects.requireNonNull(objects.catalog().function(object.id())).traits().restricted()
+            : isDefaultSchema && objects.catalog().access().defaultSchemaRestricted();
+    if (granted.isEmpty() && !restricted && !isDefaultSchema) {
       return null;
+    }
+    if ((isFunction || isDefaultSchema) && !restricted) {
+      granted
+          .computeIfAbsent(new Parties("", owner), _ -> new EnumMap<>(Privilege.class))
+          .put(isFunction ? Privilege.EXECUTE : Privilege.USAGE, false);
     }
     List<String> items = new ArrayList<>();
     items.add(ofOwner(object.kind(), owner));

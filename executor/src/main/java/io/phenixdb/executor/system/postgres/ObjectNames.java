@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +103,7 @@ final class ObjectNames {
       case REGTYPE -> types.find(text);
       case REGNAMESPACE -> schema(parts(text).getLast());
       case REGROLE -> objects.principals().oid(parts(text).getLast());
-      case REGPROC, REGPROCEDURE -> function(text.replaceFirst("\\(.*", ""));
+      case REGPROC, REGPROCEDURE -> signature(text);
       default -> throw new IllegalArgumentException(reference + " names no objects");
     };
   }
@@ -119,14 +120,33 @@ final class ObjectNames {
         : null;
   }
 
-  private @Nullable Long function(String text) {
-    List<String> parts = parts(text);
-    FunctionDefinition own =
+  /** The OID of a function, by its name and, among overloads, the types in parentheses; or null. */
+  @Nullable Long signature(String text) {
+    List<String> pieces = List.of(text.strip().split("\\s*[(,)]\\s*", -1));
+    List<String> parts = parts(pieces.getFirst());
+    FunctionDefinition first =
         find(
             parts,
             schemas,
             name -> objects.catalog().overloads(name).stream().findFirst().orElse(null));
-    return own != null ? Long.valueOf(ObjectIds.of(own.id())) : TypeFunctions.oid(parts.getLast());
+    if (first == null) {
+      return TypeFunctions.oid(parts.getLast());
+    }
+    List<@Nullable Long> wanted = typeOids(pieces.stream().skip(1).filter(type -> !type.isEmpty()));
+    return ObjectIds.of(
+        objects.catalog().overloads(first.name()).stream()
+            .filter(each ->
+                wanted.equals(
+                    typeOids(each.inputs().stream().map(FunctionDefinition.Parameter::type))))
+            .findFirst()
+            .orElse(first)
+            .id());
+  }
+
+  private List<@Nullable Long> typeOids(Stream<String> names) {
+    List<@Nullable Long> oids = new ArrayList<>();
+    names.forEach(name -> oids.add(types.find(name)));
+    return oids;
   }
 
   /** The error that a name means nothing. */

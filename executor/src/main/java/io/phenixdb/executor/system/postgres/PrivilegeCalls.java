@@ -4,7 +4,7 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
@@ -79,14 +79,21 @@ final class PrivilegeCalls {
     }
     for (Map.Entry<String, Long> known : objects.schemas().entrySet()) {
       if (known.getValue().equals(oid)) {
-        boolean open =
-            known.getKey().equals(Catalog.DEFAULT_SCHEMA)
-                || !objects.catalog().schemas().contains(known.getKey());
+        boolean open = !objects.catalog().schemas().contains(known.getKey());
         boolean usage = privileges.toUpperCase(Locale.ROOT).contains("USAGE");
         return (open && usage) || any(role(role), SecuredObject.schema(known.getKey()), privileges);
       }
     }
     return null;
+  }
+
+  /** Whether a role has a privilege on a function. Everybody may call the built-in ones. */
+  boolean onFunction(@Nullable Object role, Object function, String privileges) {
+    Long oid = function instanceof Long number ? number : names.signature((String) function);
+    FunctionDefinition found = oid == null ? null : objects.functions().get(oid);
+    return found == null
+        || (!found.traits().restricted() && privileges.strip().equalsIgnoreCase("EXECUTE"))
+        || any(role(role), SecuredObject.of(SecuredObject.Kind.FUNCTION, found.id()), privileges);
   }
 
   /** Whether a role has one of some privileges on the database: superusers make schemas. */

@@ -3,12 +3,10 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Rows about schemas and who uses the database. */
 final class RoleRows {
@@ -29,24 +27,9 @@ final class RoleRows {
             "oid", schema.getValue(),
             "nspname", schemas.shown(schema.getKey()),
             "nspowner", objects.principals().ownerOid(object),
-            "nspacl", accessList(schema.getKey(), object));
+            "nspacl", AccessLists.of(objects, object));
       }
     }
-  }
-
-  /** Everybody may use the default schema, as there. */
-  private @Nullable List<String> accessList(String schema, SecuredObject object) {
-    List<String> granted = AccessLists.of(objects, object);
-    if (!schema.equals(Catalog.DEFAULT_SCHEMA)) {
-      return granted;
-    }
-    String owner = objects.principals().owner(object);
-    List<String> all =
-        new ArrayList<>(granted == null ? AccessLists.defaults("n", owner) : granted);
-    if (all.stream().noneMatch(item -> item.startsWith("="))) {
-      all.add("=U/" + SchemaNames.quoted(owner));
-    }
-    return all;
   }
 
   void roles(CatalogRows rows) {

@@ -491,6 +491,8 @@ final class TypeRows {
         objects.schemaOid(function.name().schema()),
         "proowner",
         objects.principals().ownerOid(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())),
+        "proacl",
+        AccessLists.of(objects, SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id())),
         "prosecdef",
         options.definer(),
         "proallargtypes",

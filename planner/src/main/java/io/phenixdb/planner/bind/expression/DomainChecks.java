@@ -80,7 +80,12 @@ final class DomainChecks {
             .with((name, _) ->
                 name.isSimple() && name.getSimple().equals(TypeDefinition.VALUE) ? value : null);
     for (CheckDefinition check : checks) {
-      operands.add(binder.condition(StoredSql.expression(check.sql()), scope, "CHECK"));
+      operands.add(
+          binder
+              .relations()
+              .inside(
+                  domain,
+                  () -> binder.condition(StoredSql.expression(check.sql()), scope, "CHECK")));
       operands.add(make.text(check.name()));
     }
     return make.call(ValueFunction.DOMAIN_VALUE, make.type(value.getType(), true), operands);

@@ -2,6 +2,7 @@ package io.phenixdb.planner.bind.expression;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.bind.scope.Algebra;
 import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Relation;
@@ -223,6 +224,7 @@ public final class UserFunctions {
   }
 
   private <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    new AccessCheck(binder.relations().context()).requireFunction(function);
     expansions = depth == 0 ? 1 : expansions + 1;
     if (depth == MAX_DEPTH || expansions > MAX_EXPANSIONS) {
       throw new DatabaseException(

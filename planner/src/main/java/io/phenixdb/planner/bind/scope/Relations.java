@@ -4,6 +4,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
@@ -47,6 +48,9 @@ public interface Relations {
 
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();
+
+  /** Binds the constraints of a domain. */
+  <T> T inside(TypeDefinition domain, Supplier<T> binding);
 
   /** Binds the body of a function. */
   <T> T inside(FunctionDefinition function, Supplier<T> binding);

@@ -22,6 +22,8 @@ final class SettingReports {
           SettingDefinition.APPLICATION_NAME,
           "default_transaction_read_only",
           SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY,
+          "session_authorization",
+          SettingDefinition.SESSION_AUTHORIZATION,
           "TimeZone",
           SettingDefinition.TIME_ZONE,
           "DateStyle",
@@ -51,7 +53,7 @@ final class SettingReports {
     tell(out, "standard_conforming_strings", "on");
     tell(out, "in_hot_standby", session.option(SettingDefinition.TRANSACTION_READ_ONLY));
     tell(out, "is_superuser", superuser ? "on" : "off");
-    tell(out, "session_authorization", session.user());
+
     tellChanges(out);
   }
 
