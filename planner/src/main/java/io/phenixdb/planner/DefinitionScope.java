@@ -4,6 +4,7 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -57,6 +58,7 @@ public record DefinitionScope(List<String> schemas, long objectId) {
           case SequenceDefinition sequence -> sequence.id();
           case PropertyGraphDefinition graph -> graph.id();
           case IndexDefinition index -> index.id();
+          case Collation _ -> objectId; // It has no id, so its age is unknown.
           default -> throw new IllegalArgumentException("no catalog object: " + object);
         };
     return id < objectId;

@@ -3,6 +3,8 @@ package io.phenixdb.executor.routine;
 import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.planner.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.function.Supplier;
@@ -39,6 +41,15 @@ final class Frame {
 
   FunctionDefinition definition() {
     return function.definition();
+  }
+
+  /** A declared type. Unless it has its own collation, it takes that of the call's arguments. */
+  DeclaredType collated(DeclaredType type) {
+    return function.collation() != null
+            && type instanceof DeclaredType.Scalar scalar
+            && scalar.type().anyCollation() == null
+        ? new DeclaredType.Scalar(Collation.apply(function.collation(), scalar.type()))
+        : type;
   }
 
   long owner() {

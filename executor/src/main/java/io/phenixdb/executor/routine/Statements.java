@@ -13,6 +13,7 @@ import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
+import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -71,7 +72,7 @@ final class Statements {
   }
 
   DeclaredType type(String text) {
-    return cache.type(text, frame.planning(host));
+    return frame.collated(cache.type(text, frame.planning(host)));
   }
 
   /** Refuses the values that a declared type does not allow, if it is a domain. */
@@ -79,7 +80,7 @@ final class Statements {
     if (!cache.isDomain(type, frame.planning(host))) {
       return Variable.UNCONSTRAINED;
     }
-    Sql cast = Sql.ofExpression("CAST($1 AS " + type + ")", 0);
+    Sql cast = Sql.ofExpression("CAST($1 AS " + TypeReference.Collated.of(type).type() + ")", 0);
     return value -> {
       Scope scope = new Scope("", false, Map.of());
       scope.declare("$1", value);

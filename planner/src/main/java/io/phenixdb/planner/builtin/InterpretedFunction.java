@@ -1,5 +1,6 @@
 package io.phenixdb.planner.builtin;
 
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,9 +10,21 @@ import org.jspecify.annotations.Nullable;
  * FunctionDefinition#inputs}, in order and in their types.
  *
  * @param site the stored definition that calls it; null where a statement does
+ * @param collation that of the arguments, which its parameters and variables take; or null
  */
-public record InterpretedFunction(FunctionDefinition definition, Shape shape, @Nullable Site site)
+public record InterpretedFunction(
+    FunctionDefinition definition, Shape shape, @Nullable Site site, @Nullable Collation collation)
     implements ScalarFunction {
+  /** A call with the default collation. */
+  public InterpretedFunction(FunctionDefinition definition, Shape shape, @Nullable Site site) {
+    this(definition, shape, site, null);
+  }
+
+  /** The same call with arguments of a collation. */
+  public InterpretedFunction under(@Nullable Collation other) {
+    return new InterpretedFunction(definition, shape, site, other);
+  }
+
   /** What the value of a call is. */
   public enum Shape {
     /** The function's only value; a row is its text. */

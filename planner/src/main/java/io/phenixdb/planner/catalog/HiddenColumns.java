@@ -50,6 +50,8 @@ public final class HiddenColumns {
                           + "\\d+|"
                           + Pattern.quote(ColumnDefinition.INDEX_TERMS)
                           + "\\d+|"
+                          + Pattern.quote(ColumnDefinition.REFERENCE_KEY)
+                          + "\\d+|"
                           + Pattern.quote(OF_HEIR)
                           + "\\d+|"
                           + Pattern.quote(SystemVersioning.START)

@@ -1,9 +1,6 @@
 package io.phenixdb.planner.collation;
 
 import io.phenixdb.planner.function.AggregateOperator;
-import io.phenixdb.storage.catalog.Collation;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -12,12 +9,12 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites an aggregation: its groups, MIN, MAX, COUNT(DISTINCT) and the order of its calls. Used
+ * Rewrites an aggregation: its groups, and the compared arguments and the order of its calls. Used
  * once.
  */
 final class CollatedAggregate {
@@ -35,19 +32,17 @@ final class CollatedAggregate {
   CollationRewriter.Result rewritten() {
     for (int i = 0; i < input.fields().size(); i++) {
       values.add(
-          key(i, aggregate.getGroupSet().get(i) ? input.fields().get(i).forEquality() : null));
+          key(
+              i,
+              aggregate.getGroupSet().get(i)
+                  ? input.fields().get(i).forEquality()
+                  : Derivation.DEFAULT));
     }
     List<Derivation> fields = new ArrayList<>();
     aggregate.getGroupSet().forEach(group -> fields.add(input.fields().get(group)));
     List<AggregateCall> calls = new ArrayList<>();
     for (AggregateCall call : aggregate.getAggCallList()) {
-      Derivation derivation =
-          CollatedExpressions.isCollatable(call.getType())
-              ? call.getArgList().stream()
-                  .map(input.fields()::get)
-                  .reduce(Derivation.DEFAULT, Derivation::combine)
-              : Derivation.DEFAULT;
-      fields.add(derivation);
+      fields.add(derivation(call));
       calls.add(call.getAggregation().getKind() == SqlKind.GROUPING ? call : rewritten(call));
     }
     RelNode rel =
@@ -60,12 +55,12 @@ final class CollatedAggregate {
     return new CollationRewriter.Result(keys.restored(rel, aggregate.getRowType()), fields);
   }
 
-  private RexNode key(int field, @Nullable Collation collation) {
+  private RexNode key(int field, Derivation collation) {
     return keys.of(keys.builder().makeInputRef(input.rel(), field), collation);
   }
 
   /** The position of a field's key among the values that are aggregated. */
-  private int position(int field, @Nullable Collation collation) {
+  private int position(int field, Derivation collation) {
     RexNode key = key(field, collation);
     if (!values.contains(key)) {
       values.add(key);
@@ -73,27 +68,28 @@ final class CollatedAggregate {
     return values.indexOf(key);
   }
 
+  private static AggregateKeys keysOf(AggregateCall call) {
+    return new AggregateKeys(
+        AggregateOperator.functionOf(call.getAggregation(), call.getArgList().size()),
+        call.isDistinct());
+  }
+
+  private Derivation derivation(AggregateCall call) {
+    if (!CollatedExpressions.isCollatable(call.getType())) {
+      return Derivation.DEFAULT;
+    }
+    return keysOf(call).returned(call.getArgList(), call.getCollation().getKeys())
+            instanceof Integer field
+        ? input.fields().get(field)
+        : CollatedExpressions.ofResult(
+            call.getType(), call.getArgList().stream().map(input.fields()::get).toList());
+  }
+
   private AggregateCall rewritten(AggregateCall call) {
-    SqlKind kind = call.getAggregation().getKind();
-    boolean extreme =
-        (kind == SqlKind.MIN || kind == SqlKind.MAX) && call.getType().getComponentType() == null;
+    AggregateKeys compared = keysOf(call);
     List<Integer> arguments = new ArrayList<>();
     for (int field : call.getArgList()) {
-      Derivation derivation = input.fields().get(field);
-      arguments.add(
-          position(
-              field,
-              extreme
-                  ? derivation.forOrder()
-                  : call.isDistinct() && kind == SqlKind.COUNT ? derivation.forEquality() : null));
-      if (call.isDistinct()
-          && kind != SqlKind.COUNT
-          && !extreme
-          && derivation.forEquality() != null) {
-        throw new DatabaseException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "only COUNT supports DISTINCT with a nondeterministic collation; use SELECT DISTINCT in a subquery");
-      }
+      arguments.add(position(field, compared.of(arguments.size(), input.fields().get(field))));
     }
     List<RelFieldCollation> order =
         call.getCollation().getFieldCollations().stream()
@@ -102,18 +98,19 @@ final class CollatedAggregate {
                     position(
                         key.getFieldIndex(), input.fields().get(key.getFieldIndex()).forOrder())))
             .toList();
-    if (extreme && input.fields().get(call.getArgList().getFirst()).forOrder() != null) {
-      RelDataType type = keys.typeOfKeys(call.getType());
+    if (compared.returned(arguments, RelCollations.of(order).getKeys()) instanceof Integer result
+        && !(values.get(result) instanceof RexInputRef)) {
+      RelDataType type = keys.typeOfResult(values.get(result), call.getType());
       return AggregateCall.create(
-          AggregateOperator.of(AggregateOperator.functionOf(call.getAggregation(), 1), type),
-          false,
+          AggregateOperator.of(compared.function(), type),
+          call.isDistinct(),
           false,
           false,
           List.of(),
           arguments,
           call.filterArg,
           null,
-          RelCollations.EMPTY,
+          RelCollations.of(order),
           type,
           call.getName());
     }

@@ -4,15 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.builtin.ArrayFunction;
+import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.builtin.LogicOperator;
+import io.phenixdb.planner.builtin.RowValueFunction;
 import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.function.AggregateOperator;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.type.EnumSqlType;
+import io.phenixdb.planner.type.ExtendedSqlType;
 import io.phenixdb.planner.type.JsonSqlType;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -20,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -28,11 +32,13 @@ import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexWindow;
+import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +57,41 @@ final class CollatedExpressions extends RexShuttle {
     this.inputs = inputs;
   }
 
-  /** Whether values of a type have a collation: texts and arrays of texts. */
+  /** Whether values of a type have a collation: texts, arrays of texts, and rows. */
   static boolean isCollatable(RelDataType type) {
+    if (rowType(type) != null) {
+      return true;
+    }
     RelDataType element = Objects.requireNonNullElse(type.getComponentType(), type);
     return !(element instanceof JsonSqlType)
         && !(element instanceof EnumSqlType)
         && (element.getSqlTypeName() == SqlTypeName.VARCHAR
             || element.getSqlTypeName() == SqlTypeName.CHAR);
+  }
+
+  private static @Nullable DataType rowType(RelDataType type) {
+    return type instanceof ExtendedSqlType extended && extended.dataType().row() != null
+        ? extended.dataType()
+        : null;
+  }
+
+  /** The collation of a function's result. A composite type has the collations that it declares. */
+  static Derivation ofResult(RelDataType type, List<Derivation> operands) {
+    if (!(rowType(type) instanceof DataType row)) {
+      return ofTexts(operands);
+    }
+    List<DataType> fields = requireNonNull(row.row()).types();
+    Derivation given =
+        operands.stream()
+            .filter(each -> row.definedId() == 0 && each.fields().size() == fields.size())
+            .reduce(Derivation.of(row), Derivation::combine);
+    return Derivation.of(given.applyTo(row));
+  }
+
+  private static Derivation ofTexts(List<Derivation> operands) {
+    return operands.stream()
+        .filter(each -> each.fields().isEmpty())
+        .reduce(Derivation.DEFAULT, Derivation::combine);
   }
 
   /** The collation of an expression that has not been rewritten. */
@@ -70,11 +104,21 @@ final class CollatedExpressions extends RexShuttle {
       case RexFieldAccess field when field.getReferenceExpr() instanceof RexCorrelVariable outer ->
           queries.outerFields(outer.id).get(field.getField().getIndex());
       case RexSubQuery subquery -> rewritten(subquery).fields().getFirst().ofResult();
-      case RexCall call when call.getOperator() instanceof ExplicitCollation explicit ->
-          new Derivation(Derivation.Strength.EXPLICIT, explicit.collation());
-      case RexCall call -> derivation(call.getOperands());
-      default -> Derivation.DEFAULT;
+      case RexCall call when call.getOperator() instanceof CollationMark mark -> mark.derivation();
+      case RexCall call
+          when BuiltinOperator.functionOf(call) == RowValueFunction.ROW
+              && requireNonNull(rowType(call.getType())).definedId() == 0 ->
+          Derivation.ofRow(derivations(call.getOperands()));
+      case RexCall call when BuiltinOperator.functionOf(call) == RowValueFunction.FIELD ->
+          derivation(call.getOperands().getFirst())
+              .field(RexLiteral.intValue(call.getOperands().get(1)));
+      case RexCall call -> ofResult(call.getType(), derivations(call.getOperands()));
+      default -> ofResult(node.getType(), List.of());
     };
+  }
+
+  private List<Derivation> derivations(List<RexNode> operands) {
+    return operands.stream().map(this::derivation).toList();
   }
 
   private Derivation derivation(List<RexNode> operands) {
@@ -85,14 +129,14 @@ final class CollatedExpressions extends RexShuttle {
     return subqueries.computeIfAbsent(subquery, _ -> queries.visit(subquery.rel));
   }
 
-  private RexNode key(RexNode value, @Nullable Collation collation) {
+  private RexNode key(RexNode value, Derivation collation) {
     return keys.of(value.accept(this), collation);
   }
 
   @Override
   public RexNode visitCall(RexCall call) {
     List<RexNode> operands = call.getOperands();
-    if (call.getOperator() instanceof ExplicitCollation) {
+    if (call.getOperator() instanceof CollationMark) {
       return operands.getFirst().accept(this);
     }
     if (call.isA(SqlKind.LIKE)
@@ -111,75 +155,97 @@ final class CollatedExpressions extends RexShuttle {
           switch (BuiltinOperator.functionOf(call)) {
             case ValueFunction.GREATEST, ValueFunction.LEAST ->
                 overKeys(call, operands, Derivation::forOrder);
-            case LogicOperator.NULLIF, ArrayFunction.ARRAY_CONTAINS ->
+            case LogicOperator.NULLIF,
+                ArrayFunction.ARRAY_CONTAINS,
+                ArrayFunction.CONTAINS_ALL,
+                ArrayFunction.ARRAYS_OVERLAP,
+                ArrayFunction.ARRAY_REMOVE,
+                ArrayFunction.ARRAY_REPLACE ->
                 overKeys(call, operands, Derivation::forEquality);
             case ArrayFunction.ARRAY_COMPARISON ->
                 overKeys(call, operands.subList(0, 2), Derivation::forOrder);
+            case ArrayFunction.ARRAY_POSITION, ArrayFunction.ARRAY_POSITIONS ->
+                overKeys(call, operands.subList(0, 2), Derivation::forEquality);
+            case InterpretedFunction function ->
+                keys.call(
+                    function.under(ofTexts(derivations(operands)).collation()),
+                    call.getType(),
+                    visitList(operands));
             case null, default -> super.visitCall(call);
           };
     };
   }
 
   /** A call with keys in the place of its first operands. A text that it returns is restored. */
-  private RexNode overKeys(
-      RexCall call, List<RexNode> compared, Function<Derivation, @Nullable Collation> use) {
-    Collation collation =
+  private RexNode overKeys(RexCall call, List<RexNode> compared, UnaryOperator<Derivation> use) {
+    Derivation collation =
         compared.stream().allMatch(each -> isCollatable(each.getType()))
             ? use.apply(derivation(compared))
-            : null;
-    if (collation == null) {
+            : Derivation.DEFAULT;
+    if (collation.isDefault()) {
       return super.visitCall(call);
     }
     List<RexNode> operands =
         IntStream.range(0, call.getOperands().size())
-            .mapToObj(i -> key(call.getOperands().get(i), i < compared.size() ? collation : null))
+            .mapToObj(i ->
+                key(
+                    call.getOperands().get(i),
+                    i < compared.size() ? collation : Derivation.DEFAULT))
             .toList();
     if (!isCollatable(call.getType())) {
       return call.clone(call.getType(), operands);
     }
-    RelDataType type =
-        isArray(call) ? operands.getFirst().getType() : keys.typeOfKeys(call.getType());
-    BuiltinOperator operator =
-        new BuiltinOperator(requireNonNull(BuiltinOperator.functionOf(call)), type);
-    return keys.restored(keys.builder().makeCall(type, operator, operands), call.getType());
-  }
-
-  private static boolean isArray(RexNode node) {
-    return node.getType().getComponentType() != null;
+    RelDataType type = keys.typeOfResult(operands.getFirst(), call.getType());
+    return keys.restored(
+        keys.call(requireNonNull(BuiltinOperator.functionOf(call)), type, operands),
+        call.getType());
   }
 
   @Override
   public RexNode visitSubQuery(RexSubQuery subquery) {
     CollationRewriter.Result rows = rewritten(subquery);
     List<RexNode> operands = new ArrayList<>();
-    Map<Integer, Collation> collations = new HashMap<>();
+    Map<Integer, Derivation> collations = new HashMap<>();
     for (int i = 0; i < subquery.getOperands().size(); i++) {
       RexNode operand = subquery.getOperands().get(i);
       Derivation both = derivation(operand).combine(rows.fields().get(i).ofResult());
-      Collation collation = subquery.isA(SqlKind.IN) ? both.forEquality() : both.forOrder();
-      if (collation != null) {
-        collations.put(i, collation);
-      }
+      Derivation collation = subquery.isA(SqlKind.IN) ? both.forEquality() : both.forOrder();
+      collations.put(i, collation);
       operands.add(key(operand, collation));
     }
-    return subquery.clone(subquery.getType(), operands).clone(keys.of(rows.rel(), collations::get));
+    return subquery
+        .clone(subquery.getType(), operands)
+        .clone(keys.of(rows.rel(), i -> collations.getOrDefault(i, Derivation.DEFAULT)));
   }
 
   @Override
   public RexNode visitOver(RexOver over) {
-    boolean extreme = over.isA(Set.of(SqlKind.MIN, SqlKind.MAX)) && !isArray(over);
-    Collation collation = extreme ? derivation(over).forOrder() : null;
-    RelDataType type = collation == null ? over.getType() : keys.typeOfKeys(over.getType());
+    List<RexNode> operands = new ArrayList<>(visitList(over.getOperands()));
+    SqlAggFunction operator = over.getAggOperator();
+    RelDataType type = over.getType();
+    if (operator instanceof AggregateOperator
+        || over.isA(Set.of(SqlKind.MIN, SqlKind.MAX, SqlKind.COUNT))) {
+      AggregateKeys compared =
+          new AggregateKeys(
+              AggregateOperator.functionOf(operator, operands.size()), over.isDistinct());
+      List<RexNode> values = List.copyOf(operands);
+      for (int i = 0; i < operands.size(); i++) {
+        operands.set(
+            i, keys.of(values.get(i), compared.of(i, derivation(over.getOperands().get(i)))));
+      }
+      if (compared.returned(operands, List.of()) instanceof RexNode result
+          && !values.contains(result)) {
+        type = keys.typeOfResult(result, type);
+        operator = AggregateOperator.of(compared.function(), type);
+      }
+    }
     RexWindow window = over.getWindow();
     RexNode rewritten =
         keys.builder()
             .makeOver(
                 type,
-                collation == null
-                    ? over.getAggOperator()
-                    : AggregateOperator.of(
-                        AggregateOperator.functionOf(over.getAggOperator(), 1), type),
-                over.getOperands().stream().map(operand -> key(operand, collation)).toList(),
+                operator,
+                operands,
                 window.partitionKeys.stream()
                     .map(each -> key(each, derivation(each).forEquality()))
                     .toList(),

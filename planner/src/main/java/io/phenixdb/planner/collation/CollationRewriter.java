@@ -6,8 +6,8 @@ import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +57,19 @@ public final class CollationRewriter {
     return result.rel();
   }
 
+  /** Notes the types of a working table that another statement fills. */
+  public void declare(String workingTable, List<DataType> types) {
+    workingTables.put(workingTable, types.stream().map(Derivation::of).toList());
+  }
+
+  /** The types of a query's result with their collations. */
+  public List<DataType> collated(RelNode query, List<DataType> types) {
+    List<Derivation> fields = visit(query).fields();
+    return IntStream.range(0, types.size())
+        .mapToObj(i -> fields.get(i).applyTo(types.get(i)))
+        .toList();
+  }
+
   List<Derivation> outerFields(CorrelationId id) {
     return requireNonNull(outerRows.get(id));
   }
@@ -77,14 +90,16 @@ public final class CollationRewriter {
     List<Derivation> fields = new ArrayList<>(defaults(scan));
     if (scan.getTable().unwrap(TableDefinition.class) instanceof TableDefinition table) {
       for (int i = 0; i < table.columns().size(); i++) {
-        fields.set(i, Derivation.implicit(table.columns().get(i).collation()));
+        fields.set(i, Derivation.of(table.columns().get(i).type()));
       }
     }
     return workingTables.getOrDefault(String.join(".", scan.getTable().getQualifiedName()), fields);
   }
 
   private static List<Derivation> defaults(RelNode rel) {
-    return Collections.nCopies(rel.getRowType().getFieldCount(), Derivation.DEFAULT);
+    return rel.getRowType().getFieldList().stream()
+        .map(field -> CollatedExpressions.ofResult(field.getType(), List.of()))
+        .toList();
   }
 
   private Result sort(Sort sort) {
@@ -95,7 +110,7 @@ public final class CollationRewriter {
             i ->
                 sort.getCollation().getKeys().contains(i)
                     ? input.fields().get(i).forOrder()
-                    : null);
+                    : Derivation.DEFAULT);
     CollatedExpressions limits = new CollatedExpressions(this, keys, List.of());
     RelNode sorted =
         sort.copy(
@@ -119,7 +134,9 @@ public final class CollationRewriter {
     boolean compares = !operation.all || operation.kind != SqlKind.UNION;
     List<RelNode> keyed =
         inputs.stream()
-            .map(input -> keys.of(input.rel(), i -> compares ? fields.get(i).forEquality() : null))
+            .map(input ->
+                keys.of(
+                    input.rel(), i -> compares ? fields.get(i).forEquality() : Derivation.DEFAULT))
             .toList();
     return new Result(
         keys.restored(operation.copy(operation.getTraitSet(), keyed), operation.getRowType()),
@@ -129,7 +146,8 @@ public final class CollationRewriter {
   /** The fields of a recursive query have the collations of its first part. */
   private Result recursion(RepeatUnion recursion) {
     Result seed = visit(recursion.getSeedRel());
-    if (!recursion.all && seed.fields().stream().anyMatch(field -> field.forEquality() != null)) {
+    if (!recursion.all
+        && seed.fields().stream().anyMatch(field -> !field.forEquality().isDefault())) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "a recursive UNION does not support nondeterministic collations; write UNION ALL");
@@ -169,7 +187,10 @@ public final class CollationRewriter {
               fields;
           case Uncollect _ ->
               IntStream.range(0, width)
-                  .mapToObj(i -> i < fields.size() ? fields.get(i) : Derivation.DEFAULT)
+                  .mapToObj(i ->
+                      i < fields.size() && !fields.get(i).isDefault()
+                          ? fields.get(i)
+                          : defaults(rel).get(i))
                   .toList();
           default -> defaults(rel);
         });

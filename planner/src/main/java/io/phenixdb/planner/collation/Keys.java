@@ -1,13 +1,21 @@
 package io.phenixdb.planner.collation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.builtin.CollationFunction;
+import io.phenixdb.planner.builtin.RowValueFunction;
+import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.planner.type.PhenixTypeFactory;
+import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.RowType;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -17,29 +25,60 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the expressions that turn texts into their collation keys, and back. */
 record Keys(ExpressionBuilder builder) {
-  /** The key of a text or the keys of an array; the value itself without a collation. */
-  RexNode of(RexNode value, @Nullable Collation collation) {
+  /** The key of a text, or the keys of an array or a row; the value itself for the default. */
+  RexNode of(RexNode value, Derivation derivation) {
+    Collation collation = derivation.collation();
     if (collation == null) {
-      return value;
+      return derivation.isDefault() ? value : ofRow(value, derivation);
     }
     boolean array = value.getType().getComponentType() != null;
     RelDataType type =
         type(
             array ? DataType.array(DataType.CITEXT) : DataType.CITEXT,
             value.getType().isNullable());
-    return builder.makeCall(
+    return call(
+        array ? CollationFunction.COLLATION_KEYS : CollationFunction.COLLATION_KEY,
         type,
-        new BuiltinOperator(
-            array ? CollationFunction.COLLATION_KEYS : CollationFunction.COLLATION_KEY, type),
         List.of(
             value,
             builder.makeConstant(
                 collation.locale().getBytes(StandardCharsets.UTF_8), type(DataType.VARCHAR, false)),
             builder.makeLiteral(collation.deterministic())));
+  }
+
+  private RexNode ofRow(RexNode row, Derivation derivation) {
+    List<DataType> types = requireNonNull(TypeMapping.dataType(row.getType()).row()).types();
+    List<RexNode> fields = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      RexNode position = builder.makeExactLiteral(BigDecimal.valueOf(i));
+      fields.add(
+          of(
+              call(RowValueFunction.FIELD, type(types.get(i), true), List.of(row, position)),
+              derivation.field(i)));
+    }
+    RowType keyed =
+        RowType.ofTypes(
+            fields.stream().map(field -> TypeMapping.expressionType(field.getType())).toList());
+    RelDataType type = type(DataType.of(keyed), row.getType().isNullable());
+    RexNode keys = call(RowValueFunction.ROW, type, fields);
+    return type.isNullable()
+        ? builder.makeCall(
+            type,
+            SqlStdOperatorTable.CASE,
+            List.of(
+                builder.makeCall(SqlStdOperatorTable.IS_NULL, row),
+                builder.makeNullLiteral(type),
+                keys))
+        : keys;
+  }
+
+  RexNode call(ScalarFunction function, RelDataType type, List<RexNode> operands) {
+    return builder.makeCall(type, new BuiltinOperator(function, type), operands);
   }
 
   /** A value in the type that it had before it became a key. */
@@ -49,9 +88,9 @@ record Keys(ExpressionBuilder builder) {
         : builder.makeCall(type, new ConversionOperator(type, false), List.of(value));
   }
 
-  /** The type of the keys of a type. */
-  RelDataType typeOfKeys(RelDataType texts) {
-    return type(DataType.CITEXT, texts.isNullable());
+  /** The type of a result that is one of some keys, instead of one of their values. */
+  RelDataType typeOfResult(RexNode key, RelDataType result) {
+    return builder.getTypeFactory().createTypeWithNullability(key.getType(), result.isNullable());
   }
 
   private RelDataType type(DataType type, boolean nullable) {
@@ -59,7 +98,7 @@ record Keys(ExpressionBuilder builder) {
   }
 
   /** The rows with keys in the place of the fields for which a function gives a collation. */
-  RelNode of(RelNode rel, IntFunction<@Nullable Collation> collations) {
+  RelNode of(RelNode rel, IntFunction<Derivation> collations) {
     return project(
         rel,
         IntStream.range(0, rel.getRowType().getFieldCount())

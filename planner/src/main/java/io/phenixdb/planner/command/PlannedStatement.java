@@ -46,6 +46,12 @@ public sealed interface PlannedStatement
         boolean autoIncrement) {
       this(label, type, nullable, schema, table, column, autoIncrement, 0, false);
     }
+
+    /** The same with another type. */
+    public ResultColumn withType(DataType other) {
+      return new ResultColumn(
+          label, other, nullable, schema, table, column, autoIncrement, enumerationId, isVoid);
+    }
   }
 
   /** A statement that returns rows. */

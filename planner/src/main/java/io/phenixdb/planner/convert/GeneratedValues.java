@@ -61,7 +61,7 @@ final class GeneratedValues {
     if (value.type().kind() == TypeKind.JSON) {
       return new Expression.Call(JsonFunction.JSON_TERMS, List.of(value), column.type());
     }
-    return value.type().equals(column.type())
+    return value.type().equals(column.type().uncollated())
         ? value
         : new Expression.Cast(value, column.type(), false);
   }

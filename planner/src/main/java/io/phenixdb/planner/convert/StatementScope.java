@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -175,6 +176,7 @@ public final class StatementScope implements QueryPlanning {
   public SqlWithItem reading(
       SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
     List<String> names = columns.stream().map(PlannedStatement.ResultColumn::label).toList();
+    collations.declare(workingTable, types(columns));
     SqlIdentifier rows =
         relations.define(() -> {
           if (columns.isEmpty() && !user.isDescribing()) {
@@ -275,14 +277,29 @@ public final class StatementScope implements QueryPlanning {
                 body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
           }
           PhysicalPlan plan = plan(before, bound.rel());
-          return new PlannedStatement.Query(
-              plan, ResultColumns.of(bound, plan, context.catalog()), parameters());
+          return new PlannedStatement.Query(plan, columns(bound, plan), parameters());
         });
   }
 
   @Override
   public List<PlannedStatement.ResultColumn> columns(SqlNode query) {
-    return ResultColumns.of(user.describing(() -> bind(withNames(query))), null, context.catalog());
+    return columns(user.describing(() -> bind(withNames(query))), null);
+  }
+
+  private List<PlannedStatement.ResultColumn> columns(
+      BoundQuery query, @Nullable PhysicalPlan plan) {
+    List<PlannedStatement.ResultColumn> columns = ResultColumns.of(query, plan, context.catalog());
+    if (!hasCollations()) {
+      return columns;
+    }
+    List<DataType> types = collations.collated(query.rel(), types(columns));
+    return IntStream.range(0, types.size())
+        .mapToObj(i -> columns.get(i).withType(types.get(i)))
+        .toList();
+  }
+
+  private static List<DataType> types(List<PlannedStatement.ResultColumn> columns) {
+    return columns.stream().map(PlannedStatement.ResultColumn::type).toList();
   }
 
   @Override
@@ -316,7 +333,7 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private boolean hasCollations() {
-    return context.catalog().hasLinguisticColumns() || coercion.make().hasExplicitCollation();
+    return context.catalog().hasLinguisticColumns() || coercion.make().hasCollation();
   }
 
   private RelNode collated(RelNode rel) {
@@ -363,16 +380,27 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression expression(SqlNode expression, TableDefinition table, String alias) {
+    return scalar(expression, table, alias).expressions().getFirst();
+  }
+
+  @Override
+  public DataType typeOf(SqlNode expression, TableDefinition table) {
+    Scalars planned = scalar(expression, table, table.name().name());
+    return planned
+        .expressions()
+        .getFirst()
+        .type()
+        .withCollation(planned.columns().getFirst().type().anyCollation());
+  }
+
+  private Scalars scalar(SqlNode expression, TableDefinition table, String alias) {
     if (table.equals(context.catalog().table(table.id()))) {
-      return scalarsOf(List.of(expression), source(table, alias), table).expressions().getFirst();
+      return scalarsOf(List.of(expression), source(table, alias), table);
     }
     CatalogWithTable catalog = new CatalogWithTable(context.catalog(), table);
     StatementScope scope = new StatementScope(user.context().withTable(catalog), graphs, constants);
     try {
-      return scope
-          .scalarsOf(List.of(expression), source(table, alias), table)
-          .expressions()
-          .getFirst();
+      return scope.scalarsOf(List.of(expression), source(table, alias), table);
     } finally {
       parameterTypes.addAll(scope.parameterTypes);
     }
@@ -423,7 +451,8 @@ public final class StatementScope implements QueryPlanning {
     List<RexNode> values =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
     RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
-    for (RelNode rel = subqueries.extract(collated(shown));
+    RelNode rewritten = collated(shown);
+    for (RelNode rel = subqueries.extract(rewritten);
         rel instanceof Project project;
         rel = project.getInput()) {
       values = RelOptUtil.pushPastProject(values, project);
@@ -438,10 +467,11 @@ public final class StatementScope implements QueryPlanning {
       }
       expressions.add(
           correlated
-              ? PerRowValues.of(shown, expressions.size(), "row$" + UUID.randomUUID(), this::plan)
+              ? PerRowValues.of(
+                  rewritten, expressions.size(), "row$" + UUID.randomUUID(), this::plan)
               : lowering.expression(value));
     }
-    return new Scalars(expressions, ResultColumns.of(bound, null, context.catalog()));
+    return new Scalars(expressions, columns(bound, null));
   }
 
   /** The same for the rows of a table that the statement changes, whoever may read it. */

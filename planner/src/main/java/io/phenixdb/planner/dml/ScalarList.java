@@ -125,7 +125,7 @@ final class ScalarList {
   }
 
   static Expression cast(Expression expression, DataType type) {
-    if (expression.type().equals(type)) {
+    if (expression.type().equals(type.uncollated())) {
       return expression;
     }
     boolean alike =

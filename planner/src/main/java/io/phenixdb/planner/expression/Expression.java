@@ -23,11 +23,19 @@ public sealed interface Expression {
 
   /** The value of an input column. */
   @WireName("Column")
-  record Column(int index, DataType type) implements Expression {}
+  record Column(int index, DataType type) implements Expression {
+    public Column {
+      type = type.uncollated();
+    }
+  }
 
   /** A constant in the layout of its type. */
   @WireName("Constant")
   record Constant(@Nullable Object value, DataType type) implements Expression {
+    public Constant {
+      type = type.uncollated();
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Constant constant
@@ -43,7 +51,11 @@ public sealed interface Expression {
 
   /** A statement parameter, counted from 0; a negative index counts from behind the last one. */
   @WireName("Parameter")
-  record Parameter(int index, DataType type) implements Expression {}
+  record Parameter(int index, DataType type) implements Expression {
+    public Parameter {
+      type = type.uncollated();
+    }
+  }
 
   /**
    * A call of a built-in function. Arguments have the types that the function's documentation asks
@@ -53,6 +65,7 @@ public sealed interface Expression {
   record Call(ScalarFunction function, List<Expression> arguments, DataType type)
       implements Expression {
     public Call {
+      type = type.uncollated();
       arguments = List.copyOf(arguments);
     }
   }
@@ -63,7 +76,11 @@ public sealed interface Expression {
    * @param safe NULL instead of an error
    */
   @WireName("Cast")
-  record Cast(Expression operand, DataType type, boolean safe) implements Expression {}
+  record Cast(Expression operand, DataType type, boolean safe) implements Expression {
+    public Cast {
+      type = type.uncollated();
+    }
+  }
 
   /**
    * A searched CASE: the result of the first condition that is true; only what is needed is
@@ -74,6 +91,7 @@ public sealed interface Expression {
       List<Expression> conditions, List<Expression> results, Expression otherwise, DataType type)
       implements Expression {
     public Case {
+      type = type.uncollated();
       conditions = List.copyOf(conditions);
       results = List.copyOf(results);
     }
@@ -102,7 +120,11 @@ public sealed interface Expression {
    * 21000 when it has several.
    */
   @WireName("ScalarSubquery")
-  record ScalarSubquery(PhysicalPlan plan, DataType type) implements Expression {}
+  record ScalarSubquery(PhysicalPlan plan, DataType type) implements Expression {
+    public ScalarSubquery {
+      type = type.uncollated();
+    }
+  }
 
   /** Whether an uncorrelated subquery has a row, evaluated once a statement. */
   @WireName("ExistsSubquery")

@@ -2,5 +2,9 @@ package io.phenixdb.planner.physical;
 
 import io.phenixdb.storage.type.DataType;
 
-/** A column of an operator's output. */
-public record PlanColumn(String name, DataType type, boolean nullable) {}
+/** A column of an operator's output. Its type has no collation: operators compare bytes. */
+public record PlanColumn(String name, DataType type, boolean nullable) {
+  public PlanColumn {
+    type = type.uncollated();
+  }
+}

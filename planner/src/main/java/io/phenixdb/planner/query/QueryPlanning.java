@@ -38,6 +38,9 @@ public interface QueryPlanning {
    */
   Expression storedExpression(SqlNode expression, TableDefinition table);
 
+  /** The type of an expression over the columns of a table, with its collation. */
+  DataType typeOf(SqlNode expression, TableDefinition table);
+
   /** The row policies of a table that are in force for the acting user, or null. */
   @Nullable RowConditions policies(TableDefinition table);
 

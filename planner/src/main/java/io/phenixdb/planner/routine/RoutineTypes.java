@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -39,6 +41,17 @@ public final class RoutineTypes {
    * @throws DatabaseException 42704, 42P01 or 42703 for a name that means nothing
    */
   public DeclaredType of(String text) {
+    TypeReference.Collated written = TypeReference.Collated.of(text);
+    if (written.collation().isEmpty()) {
+      return uncollated(text);
+    }
+    DataType type = scalar(written.type());
+    SqlIdentifier name = new SqlIdentifier(written.collation(), SqlParserPos.ZERO);
+    return new DeclaredType.Scalar(
+        Collation.apply(new CatalogNames(context).collation(name, type), type));
+  }
+
+  private DeclaredType uncollated(String text) {
     TypeReference reference = TypeReference.of(text);
     List<String> names = reference.names();
     if (reference.kind() == TypeReference.Kind.TYPE_OF && names.size() > 1) {
@@ -66,7 +79,8 @@ public final class RoutineTypes {
   }
 
   /** Whether the text of a type names a domain, or an array of one. */
-  public static boolean isDomain(String text, PlanningContext context) {
+  public static boolean isDomain(String written, PlanningContext context) {
+    String text = TypeReference.Collated.of(written).type();
     TypeReference.Kind kind = TypeReference.of(text).kind();
     return !context.catalog().types().isEmpty()
         && kind != TypeReference.Kind.TYPE_OF
@@ -82,7 +96,7 @@ public final class RoutineTypes {
   public DataType scalar(String text) {
     DeclaredType type = of(text);
     if (type instanceof DeclaredType.Scalar scalar) {
-      return scalar.type();
+      return scalar.type().withCollation(null);
     } else if (!type.equals(DeclaredType.Row.RECORD)) {
       return resolved(text);
     }

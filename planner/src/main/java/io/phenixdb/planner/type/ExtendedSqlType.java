@@ -60,6 +60,8 @@ public final class ExtendedSqlType extends BasicSqlType {
     DataType component = type.component();
     if (component != null) {
       appendDetail(text, component);
+    } else if (type.collation() != null) {
+      text.append(type.collation());
     } else if (type.enumeration() != null) {
       text.append(type.enumeration());
     } else if (row != null) {

@@ -19,6 +19,23 @@ public record TypeReference(Kind kind, List<String> names) {
     ROW_OF
   }
 
+  /**
+   * The text of a variable's type, divided at COLLATE.
+   *
+   * @param collation the parts of its name; empty without the clause
+   */
+  public record Collated(String type, List<String> collation) {
+    /** Reads the text of a type. */
+    public static Collated of(String text) {
+      TokenCursor reader = new TokenCursor(text);
+      String type = reader.until("collate");
+      List<String> collation = reader.take("COLLATE") ? reader.qualifiedName() : List.of();
+      return reader.atEnd() && !collation.isEmpty()
+          ? new Collated(type, collation)
+          : new Collated(text, List.of());
+    }
+  }
+
   /** Reads the text of a type. */
   public static TypeReference of(String text) {
     TokenCursor reader = new TokenCursor(text);

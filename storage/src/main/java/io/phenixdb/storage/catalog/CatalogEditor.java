@@ -259,8 +259,13 @@ final class CatalogEditor {
       throw missing("collation", name);
     }
     for (TableDefinition table : tables.values()) {
-      if (table.columns().stream().anyMatch(column -> collation.equals(column.collation()))) {
+      if (table.columns().stream().anyMatch(column -> collation.isUsedBy(column.type()))) {
         throw needed("collation " + name, "table " + table.name());
+      }
+    }
+    for (TypeDefinition type : types.values()) {
+      if (collation.isUsedBy(type.type())) {
+        throw needed("collation " + name, "type " + type.name());
       }
     }
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param domainId id of the domain that the column or its elements are of, or 0
  * @param initial what rows hold that are older than the column, as {@code codec.InitialValue}
  *     writes it; null for NULL
- * @param collation the order of its texts, or null for the default
+ * @param collation that of {@code type}, which earlier releases stored here alone; null for the
+ *     default
  * @param declaredType PostgreSQL's name for the type of the column or its elements where {@code
  *     type} does not tell it; else null
  */
@@ -44,8 +45,16 @@ public record ColumnDefinition(
   /** What the names of columns that keep the condition of partial indexes begin with. */
   public static final String INDEX_CONDITION = "$condition_";
 
+  /** What the names of columns that keep sort keys for foreign keys begin with. */
+  public static final String REFERENCE_KEY = "$reference_";
+
   /** What the names of columns that keep the terms of an inverted index begin with. */
   public static final String INDEX_TERMS = "$terms_";
+
+  public ColumnDefinition {
+    collation = collation == null ? Collation.of(type) : collation;
+    type = Collation.apply(collation, type);
+  }
 
   /** A column that is not generated. */
   public ColumnDefinition(
@@ -222,7 +231,7 @@ public record ColumnDefinition(
     return new ColumnDefinition(
         id,
         name,
-        type,
+        Collation.apply(other, type),
         nullable,
         defaultSql,
         identity,

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *     defaults; null for all
  * @param childDisabled whether DISABLE TRIGGER ALL has stopped the checks of referencing rows
  * @param parentDisabled whether it has stopped the checks and actions for referenced rows
+ * @param sortKeyColumns where the referenced key has a nondeterministic collation, the names of the
+ *     hidden columns that are compared with its companion key, one for each of {@code columns};
+ *     else null
  */
 public record ForeignKeyDefinition(
     String name,
@@ -35,13 +38,16 @@ public record ForeignKeyDefinition(
     boolean matchFull,
     @Nullable List<Integer> setOnDelete,
     @NotSent boolean childDisabled,
-    @NotSent boolean parentDisabled) {
+    @NotSent boolean parentDisabled,
+    @NotSent @Nullable List<String> sortKeyColumns) {
   public ForeignKeyDefinition {
     columns = List.copyOf(columns);
     referencedColumns = List.copyOf(referencedColumns);
     deferrable |= deferred;
     // A manifest without the list is read as having an empty one.
     setOnDelete = setOnDelete == null || setOnDelete.isEmpty() ? null : List.copyOf(setOnDelete);
+    sortKeyColumns =
+        sortKeyColumns == null || sortKeyColumns.isEmpty() ? null : List.copyOf(sortKeyColumns);
   }
 
   /** A foreign key that is enforced on both sides. */
@@ -70,7 +76,8 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         false,
-        false);
+        false,
+        null);
   }
 
   /** A foreign key that refuses other keys at the end of each statement. */
@@ -109,12 +116,41 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         childDisabled,
-        parentDisabled);
+        parentDisabled,
+        sortKeyColumns);
   }
 
   /** The ordinals of the columns that a deletion sets to NULL or to their defaults. */
   public List<Integer> columnsSetOnDelete() {
     return setOnDelete == null ? columns : setOnDelete.stream().map(columns::get).toList();
+  }
+
+  /** The ordinals of the columns in its table whose bytes are compared with the referenced key. */
+  public List<Integer> comparedColumns(TableDefinition table) {
+    if (sortKeyColumns == null) {
+      return columns;
+    }
+    List<String> names = table.columns().stream().map(ColumnDefinition::name).toList();
+    return sortKeyColumns.stream().map(names::indexOf).toList();
+  }
+
+  /** The same with other hidden columns of sort keys. */
+  public ForeignKeyDefinition withSortKeys(@Nullable List<String> names) {
+    return new ForeignKeyDefinition(
+        name,
+        columns,
+        referencedTableId,
+        referencedColumns,
+        onDelete,
+        onUpdate,
+        deferred,
+        deferrable,
+        notValid,
+        matchFull,
+        setOnDelete,
+        childDisabled,
+        parentDisabled,
+        names);
   }
 
   /** The same under another name. */
@@ -132,7 +168,8 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         childDisabled,
-        parentDisabled);
+        parentDisabled,
+        sortKeyColumns);
   }
 
   /** The same, checked at another time. */
@@ -150,7 +187,8 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         childDisabled,
-        parentDisabled);
+        parentDisabled,
+        sortKeyColumns);
   }
 
   /** The same for all rows. */
@@ -168,7 +206,8 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         childDisabled,
-        parentDisabled);
+        parentDisabled,
+        sortKeyColumns);
   }
 
   /** The same with each side disabled or enabled. */
@@ -186,7 +225,8 @@ public record ForeignKeyDefinition(
         matchFull,
         setOnDelete,
         child,
-        parent);
+        parent,
+        sortKeyColumns);
   }
 
   /** Whether a table has this key, enabled or not. */
@@ -199,9 +239,9 @@ public record ForeignKeyDefinition(
     return false;
   }
 
-  /** Whether a plan may assume that every referencing row has its parent. */
+  /** Whether a plan may assume that every referencing row has a parent with the same bytes. */
   public boolean isTrusted() {
-    return !notValid && !childDisabled && !parentDisabled;
+    return !notValid && !childDisabled && !parentDisabled && sortKeyColumns == null;
   }
 
   /** What happens to referencing rows. */

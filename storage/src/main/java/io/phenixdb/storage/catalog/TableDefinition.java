@@ -227,7 +227,7 @@ public record TableDefinition(
   /** Whether any column has a collation whose order is not that of code points. */
   public boolean hasLinguisticColumns() {
     for (ColumnDefinition column : columns) {
-      if (column.collation() != null && column.collation().isLinguistic()) {
+      if (column.type().isLinguistic()) {
         return true;
       }
     }

@@ -122,7 +122,9 @@ public final class ManifestFile {
    */
   private static long versionOf(CatalogContents catalog) {
     if (catalog.defaultSchemaRestricted()
-        || foreignKeys(catalog).anyMatch(key -> key.childDisabled() || key.parentDisabled())) {
+        || foreignKeys(catalog)
+            .anyMatch(key ->
+                key.childDisabled() || key.parentDisabled() || key.sortKeyColumns() != null)) {
       return FORMAT_VERSION;
     }
     if (catalog.sharding() != null) {

@@ -153,7 +153,7 @@ public final class TableKeys {
       }
     }
     checked.removeIf(List::isEmpty);
-    table.foreignKeys().forEach(key -> checked.add(key.columns()));
+    table.foreignKeys().forEach(key -> checked.add(key.comparedColumns(table)));
     ValidTime validTime = table.validTime();
     if (validTime != null) {
       List<Integer> ids = Arrays.stream(table.columnIds()).boxed().toList();

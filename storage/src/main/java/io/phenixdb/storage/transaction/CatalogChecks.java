@@ -213,7 +213,7 @@ final class CatalogChecks {
     KeyLookup parents = reference.parents(transaction.scope());
     forEachBatch(
         reference.child(),
-        toArray(reference.key().columns()),
+        toArray(reference.childColumns()),
         batch -> reference.require(parents, batch));
   }
 }

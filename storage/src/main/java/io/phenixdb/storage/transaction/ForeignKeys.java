@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.NullColumns;
+import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -51,9 +52,13 @@ final class ForeignKeys {
 
     /** The parent's unique key, whose column order may differ from the foreign key's. */
     KeyDefinition parentKey() {
+      return keyOver(parentColumns());
+    }
+
+    private KeyDefinition keyOver(List<Integer> columns) {
       for (KeyDefinition candidate : parent.keys()) {
-        if (candidate.columns().size() == key.referencedColumns().size()
-            && candidate.columns().containsAll(key.referencedColumns())) {
+        if (candidate.columns().size() == columns.size()
+            && candidate.columns().containsAll(columns)) {
           return candidate;
         }
       }
@@ -73,19 +78,40 @@ final class ForeignKeys {
       return key;
     }
 
+    /** The columns of the child whose bytes are compared. */
+    List<Integer> childColumns() {
+      return key.comparedColumns(child);
+    }
+
+    /** The columns of the parent that they are compared with. */
+    List<Integer> parentColumns() {
+      if (key.sortKeyColumns() == null) {
+        return key.referencedColumns();
+      }
+      KeyDefinition declared = keyOver(key.referencedColumns());
+      KeyDefinition companion =
+          parent.keys().stream()
+              .filter(each -> each.companion() && each.name().equals(declared.name()))
+              .findFirst()
+              .orElseThrow();
+      return key.referencedColumns().stream()
+          .map(ordinal -> companion.columns().get(declared.columns().indexOf(ordinal)))
+          .toList();
+    }
+
     KeyLookup parents(ConstraintScope scope) {
       return scope.rows().lookup(parent, parentKey().columns());
     }
 
     KeyLookup children(ConstraintScope scope) {
-      return scope.rows().lookup(child, key.columns());
+      return scope.rows().lookup(child, childColumns());
     }
 
     /** Columns in the order of the foreign key, put into the order of the parent's key. */
     Batch inParentOrder(Batch keys) {
       List<Integer> order = parentKey().columns();
       int[] positions = new int[order.size()];
-      Arrays.setAll(positions, i -> key.referencedColumns().indexOf(order.get(i)));
+      Arrays.setAll(positions, i -> parentColumns().indexOf(order.get(i)));
       return keys.project(positions);
     }
 
@@ -294,11 +320,7 @@ final class ForeignKeys {
     Batch keys =
         transaction
             .reader(reference.parent())
-            .fetch(
-                rowIds,
-                rowIds.length,
-                toArray(reference.key().referencedColumns()),
-                new ScanStatistics());
+            .fetch(rowIds, rowIds.length, toArray(reference.parentColumns()), new ScanStatistics());
     ColumnVector[] columns = TransactionReader.columns(keys);
     KeyLookup parents = reference.parents(scope);
     long[] holders = parents.find(reference.inParentOrder(keys));
@@ -308,13 +330,7 @@ final class ForeignKeys {
         IntStream.range(0, rowIds.length)
             .filter(row ->
                 holders[row] == 0
-                    || (followsRow
-                        && holders[row] != scope.rowId(TableWriteSet.rowId(firstNew + row))
-                        && holders[row]
-                            != parents
-                                .find(
-                                    reference.inParentOrder(
-                                        Batch.of(1, newKey(reference, firstNew + row))))[0]))
+                    || (followsRow && isChanged(reference, rowIds[row], firstNew + row)))
             .toArray();
     long[][] users = reference.children(scope).findAll(keys.select(released, released.length));
     return IntStream.range(0, released.length)
@@ -349,7 +365,12 @@ final class ForeignKeys {
         if (successor < 0) {
           scope.rows().delete(reference.child(), users);
         } else {
-          refer(reference, users, key.columns(), newKey(reference, successor), false);
+          refer(
+              reference,
+              users,
+              key.columns(),
+              keyOf(reference, TableWriteSet.rowId(successor)),
+              false);
         }
       }
       case SET_NULL, SET_DEFAULT ->
@@ -362,13 +383,20 @@ final class ForeignKeys {
     }
   }
 
-  /** The referenced columns of a row's new version. */
-  private ColumnVector[] newKey(Reference reference, int successor) {
+  /** Whether an update has changed a key, if only to an equal one that is spelled differently. */
+  private boolean isChanged(Reference reference, long rowId, int successor) {
+    ColumnVector[] before = keyOf(reference, rowId);
+    ColumnVector[] after = keyOf(reference, TableWriteSet.rowId(successor));
+    return IntStream.range(0, before.length).anyMatch(i -> !SameValues.at(before[i], after[i], 0));
+  }
+
+  /** The referenced columns of a row version. */
+  private ColumnVector[] keyOf(Reference reference, long rowId) {
     Batch keys =
         transaction
             .reader(reference.parent())
             .fetch(
-                new long[] {TableWriteSet.rowId(successor)},
+                new long[] {rowId},
                 1,
                 toArray(reference.key().referencedColumns()),
                 new ScanStatistics());
@@ -435,7 +463,7 @@ final class ForeignKeys {
   }
 
   private long[] unreferenced(Reference reference, long[] rowIds) {
-    int[] key = toArray(reference.key().referencedColumns());
+    int[] key = toArray(reference.parentColumns());
     Batch keys =
         scope
             .rows()
@@ -455,7 +483,7 @@ final class ForeignKeys {
           transaction
               .reader(reference.child())
               .fetch(
-                  rowIds, rowIds.length, toArray(reference.key().columns()), new ScanStatistics());
+                  rowIds, rowIds.length, toArray(reference.childColumns()), new ScanStatistics());
       reference.require(reference.parents(scope), keys);
     }
   }

@@ -9,6 +9,7 @@ import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.type.ExtendedValues;
 import io.phenixdb.storage.type.Infinity;
 import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.Numerics;
@@ -16,6 +17,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -123,6 +125,11 @@ final class KeyText {
 
   /** Only the executor knows the text of most extended types. */
   private static String extended(DataType type, byte[] value) {
+    if (type.is(ExtendedKind.CITEXT)) {
+      byte[] spelling = ExtendedValues.tail(value);
+      return new String(
+          spelling.length > 0 ? spelling : ExtendedValues.key(value), StandardCharsets.UTF_8);
+    }
     if (type.is(ExtendedKind.INTERVAL)) {
       Interval interval = Interval.decode(value);
       return interval.months()

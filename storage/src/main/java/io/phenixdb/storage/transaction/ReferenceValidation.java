@@ -67,7 +67,7 @@ record ReferenceValidation(
     forEachKeys(
         reference.child(),
         rowIds,
-        reference.key().columns(),
+        reference.childColumns(),
         keys -> {
           ColumnVector[] columns = TransactionReader.columns(keys);
           BitSet found = parents(reference, keys);
@@ -92,9 +92,9 @@ record ReferenceValidation(
       forEachKeys(
           reference.parent(),
           Arrays.stream(ended).filter(rowId -> Arrays.binarySearch(exempt, rowId) < 0).toArray(),
-          reference.key().referencedColumns(),
+          reference.parentColumns(),
           keys -> {
-            BitSet orphaned = parties.referring(reference.child(), reference.key().columns(), keys);
+            BitSet orphaned = parties.referring(reference.child(), reference.childColumns(), keys);
             if (!orphaned.isEmpty()) {
               orphaned.andNot(parents(reference, keys));
             }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.type;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.NotSent;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param enumeration labels of an ENUM, else null
  * @param extension which EXTENDED type it is, else null
  * @param row fields of a ROW, else null
+ * @param collation of CHAR or VARCHAR; null for the default. Storage and operators compare bytes:
+ *     the planner gives them sort keys.
  */
 public record DataType(
     TypeKind kind,
@@ -30,7 +33,8 @@ public record DataType(
     @Nullable DataType component,
     @Nullable EnumType enumeration,
     @Nullable ExtendedKind extension,
-    @Nullable RowType row) {
+    @Nullable RowType row,
+    @NotSent @Nullable TypeCollation collation) {
 
   /** Precision of a type that has no limit of its own. */
   public static final int UNBOUNDED = -1;
@@ -114,6 +118,19 @@ public record DataType(
     } else if ((kind == TypeKind.ENUM) != (enumeration != null)) {
       throw new IllegalArgumentException("an ENUM, and nothing else, has an enumeration");
     }
+  }
+
+  /** A type with the default collation. */
+  public DataType(
+      TypeKind kind,
+      int precision,
+      int scale,
+      @Nullable VectorElement element,
+      @Nullable DataType component,
+      @Nullable EnumType enumeration,
+      @Nullable ExtendedKind extension,
+      @Nullable RowType row) {
+    this(kind, precision, scale, element, component, enumeration, extension, row, null);
   }
 
   /** A type that is neither ENUM nor EXTENDED. */
@@ -225,12 +242,42 @@ public record DataType(
     } else if (row == null) {
       return component == null ? this : array(component.with(current));
     }
-    List<RowType.Field> fields =
-        row.fields().stream()
-            .map(field ->
-                new RowType.Field(field.name(), field.type().with(current), field.domainId()))
-            .toList();
-    return of(new RowType(row.id(), row.name(), row.sql(), fields));
+    return of(row.withTypes(i -> row.fields().get(i).type().with(current)));
+  }
+
+  /** A text type or an array of one with another collation; any other type as it is. */
+  public DataType withCollation(@Nullable TypeCollation other) {
+    if (Objects.equals(other, anyCollation())) {
+      return this;
+    } else if (component != null) {
+      return array(component.withCollation(other));
+    }
+    return isText()
+        ? new DataType(kind, precision, scale, null, null, null, null, null, other)
+        : this;
+  }
+
+  /** The type in which operators see the values: without the collations of any of its parts. */
+  public DataType uncollated() {
+    if (row != null) {
+      return of(row.withTypes(i -> row.fields().get(i).type().uncollated()));
+    }
+    return component == null ? withCollation(null) : array(component.uncollated());
+  }
+
+  /** The collation of the values or of their elements; null for the default. */
+  public @Nullable TypeCollation anyCollation() {
+    return component != null ? component.anyCollation() : collation;
+  }
+
+  /** Whether any of its {@link #parts} has an order other than that of code points. */
+  public boolean isLinguistic() {
+    if (row != null) {
+      return row.types().stream().anyMatch(DataType::isLinguistic);
+    }
+    return component != null
+        ? component.isLinguistic()
+        : collation != null && !collation.locale().isEmpty();
   }
 
   /** The type in which values leave the engine: labels of enumerations are text. */
@@ -314,7 +361,7 @@ public record DataType(
     };
   }
 
-  /** The type as SQL text. */
+  /** The type as SQL text, without its collation. */
   @Override
   public String toString() {
     return switch (kind) {

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.type;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -48,5 +49,17 @@ public record RowType(long id, String name, String sql, List<Field> fields) {
   /** The position of a field from 0, or -1. */
   public int position(String field) {
     return fields.stream().map(Field::name).toList().indexOf(field);
+  }
+
+  /** The same fields with other types, by their positions. */
+  public RowType withTypes(IntFunction<DataType> types) {
+    return new RowType(
+        id,
+        name,
+        sql,
+        IntStream.range(0, fields.size())
+            .mapToObj(
+                i -> new Field(fields.get(i).name(), types.apply(i), fields.get(i).domainId()))
+            .toList());
   }
 }

@@ -24,7 +24,9 @@ public final class FieldValues {
     DataType type = column.type();
     boolean limited = type.kind() == TypeKind.VARCHAR && plain && !column.found();
     this.longestText =
-        type.equals(DataType.VARCHAR) ? Integer.MAX_VALUE : limited ? type.precision() : -1;
+        type.withCollation(null).equals(DataType.VARCHAR)
+            ? Integer.MAX_VALUE
+            : limited ? type.precision() : -1;
   }
 
   /** The column. */

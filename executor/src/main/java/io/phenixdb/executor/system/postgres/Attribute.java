@@ -55,7 +55,7 @@ record Attribute(
         "",
         "",
         null,
-        null);
+        Collation.of(type));
   }
 
   /** The columns of a table that users see. */

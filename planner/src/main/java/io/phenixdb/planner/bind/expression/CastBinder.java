@@ -17,10 +17,12 @@ import io.phenixdb.planner.bind.value.Untyped;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.ResolvedTypeName;
 import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -69,7 +71,12 @@ final class CastBinder {
         target instanceof SqlIntervalQualifier fields
             ? new IntervalTypeNameSpec(fields, fields.getParserPosition())
             : ((SqlDataTypeSpec) target).getTypeNameSpec();
-    return cast(cast.operand(0), name, cast.getKind() == SqlKind.SAFE_CAST, cast, scope);
+    RexNode value = cast(cast.operand(0), name, cast.getKind() == SqlKind.SAFE_CAST, cast, scope);
+    return name instanceof ResolvedTypeName resolved
+            && Collation.of(resolved.type()) instanceof Collation collation
+            && collation.isLinguistic()
+        ? make.collated(value, collation, false)
+        : value;
   }
 
   private RexNode cast(

@@ -171,9 +171,9 @@ public final class ExpressionBinder {
         Objects.requireNonNullElse(
             names.collation(name, Expressions.typeOf(typed)), BuiltInCollations.DEFAULT);
     return collation.isLinguistic()
-            || make.hasExplicitCollation()
+            || make.hasCollation()
             || relations.context().catalog().hasLinguisticColumns()
-        ? make.collated(typed, collation)
+        ? make.collated(typed, collation, true)
         : value;
   }
 

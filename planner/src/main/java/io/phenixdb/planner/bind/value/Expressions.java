@@ -2,7 +2,7 @@ package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.collation.ExplicitCollation;
+import io.phenixdb.planner.collation.CollationMark;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.function.BuiltinOperator;
@@ -45,7 +45,7 @@ public final class Expressions {
   private final Map<DataType, RelDataType> notNullTypes = new HashMap<>();
   private final Map<DataType, RelDataType> nullableTypes = new HashMap<>();
   private int volatileCalls;
-  private boolean hasExplicitCollation;
+  private boolean hasCollation;
 
   /** A factory over a builder. */
   public Expressions(ExpressionBuilder builder, ConstantEvaluation evaluation) {
@@ -103,20 +103,21 @@ public final class Expressions {
     return volatileCalls;
   }
 
-  /** Whether any expression so far has a COLLATE clause. */
-  public boolean hasExplicitCollation() {
-    return hasExplicitCollation;
+  /** Whether any expression so far has a COLLATE clause or a type with a collation. */
+  public boolean hasCollation() {
+    return hasCollation;
   }
 
-  /** A text with a COLLATE clause. */
-  public RexNode collated(RexNode text, Collation collation) {
-    hasExplicitCollation = true;
+  /** A text with the collation of a COLLATE clause, or else with that of its type. */
+  public RexNode collated(RexNode text, Collation collation, boolean explicit) {
+    hasCollation = true;
     return builder.makeCall(
-        text.getType(), new ExplicitCollation(collation, text.getType()), List.of(text));
+        text.getType(), new CollationMark(collation, explicit, text.getType()), List.of(text));
   }
 
   /** The planner's type for a storage type. */
   public RelDataType type(DataType type, boolean nullable) {
+    hasCollation |= type.isLinguistic();
     return (nullable ? nullableTypes : notNullTypes)
         .computeIfAbsent(type, _ -> types.of(type, nullable));
   }

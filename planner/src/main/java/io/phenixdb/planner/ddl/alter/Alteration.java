@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -52,6 +53,9 @@ public final class Alteration {
   private final Map<Integer, String> constants = new TreeMap<>();
   private final Set<String> filledHidden = new HashSet<>();
   private int filled;
+
+  /** Whether the collation of a column has changed. */
+  boolean recollated;
 
   /** The catalog of the statement with the texts that have followed its actions so far. */
   private Catalog followed;
@@ -167,6 +171,14 @@ public final class Alteration {
 
   /** The statement's command. */
   public Command command(String tag) {
+    CollatedReferences references = new CollatedReferences(scope);
+    if (recollated) {
+      references.follow(this);
+    }
+    return references.around(ownCommand(tag));
+  }
+
+  private Command ownCommand(String tag) {
     requirePartitionKey();
     if (draft.partitioning != null && !converted.isEmpty()) {
       draft.partitioning = draft.partitioning.moved(table, draft.definition());
@@ -180,15 +192,28 @@ public final class Alteration {
       List<CatalogChange> behind = new ArrayList<>(converted.after(draft));
       behind.addAll(after);
       behind.addAll(last);
-      behind.addAll(comments());
+      behind.addAll(comments(true));
       return new Command.ChangeAndFill(changes, List.of(filling()), behind);
     }
     TableDefinition changed = draft.definition();
+    // A foreign key is added after its sort keys are filled, so that NOT VALID checks no row.
+    List<ForeignKeyDefinition> ready =
+        changed.foreignKeys().stream()
+            .filter(key ->
+                assignments == null
+                    || key.sortKeyColumns() == null
+                    || table.foreignKeys().contains(key))
+            .toList();
     if (!changed.equals(table)) {
-      changes.add(new CatalogChange.AlterTable(changed));
+      changes.add(new CatalogChange.AlterTable(changed.withForeignKeys(ready)));
     }
     changes.addAll(after);
-    changes.addAll(comments());
+    if (ready.size() < changed.foreignKeys().size()) {
+      last.addFirst(new CatalogChange.AlterTable(changed));
+      last.addAll(comments(true));
+    } else {
+      changes.addAll(comments(!before.isEmpty()));
+    }
     // The rows of a foreign table are neither filled nor verified.
     if (assignments == null || table.isForeign()) {
       changes.addAll(last);
@@ -218,8 +243,7 @@ public final class Alteration {
   }
 
   /** The comments of constraints and indexes that are renamed, or dropped and created again. */
-  private List<CatalogChange> comments() {
-    boolean rebuilds = !converted.isEmpty() || !before.isEmpty();
+  private List<CatalogChange> comments(boolean rebuilds) {
     return scope.catalog().comments().stream()
         .filter(comment -> comment.ownerId() == table.id() && comment.kind() != Comment.Kind.POLICY)
         .filter(comment -> rebuilds || renamed.containsKey(comment.name()))

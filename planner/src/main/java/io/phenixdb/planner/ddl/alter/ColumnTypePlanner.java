@@ -17,6 +17,7 @@ import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -55,7 +56,8 @@ final class ColumnTypePlanner {
     TableDraft draft = alteration.draft;
     int ordinal = CatalogNames.column(draft.definition(), set.column());
     ColumnDefinition column = draft.columns.get(ordinal);
-    DataType type = scope.queries().type(set.type());
+    // The collation changes last, because it converts no value.
+    DataType type = Collation.apply(column.collation(), scope.queries().type(set.type()));
 
     if (draft.tiering != null
         && draft.tiering.column() == ordinal
@@ -116,6 +118,14 @@ final class ColumnTypePlanner {
       return;
     }
     refuseFollowed(alteration.table, set, old);
+    alteration.recollated = true;
+    TableDefinition changed = draft.definition();
+    draft.columns.replaceAll(each ->
+        each.name().startsWith(ColumnDefinition.INDEX_EXPRESSION)
+                && each.generationSql() instanceof String sql
+            ? each.withCollation(
+                Collation.of(scope.queries().typeOf(StoredSql.expression(sql), changed)))
+            : each);
     if (collation != null
         && !collation.deterministic()
         && scope.catalog().indexesOf(draft.id).stream()
@@ -138,7 +148,7 @@ final class ColumnTypePlanner {
         && cast.getKind() == SqlKind.CAST
         && cast.operand(0) instanceof SqlIdentifier name
         && name.names.equals(List.of(column.name()))
-        && scope.queries().type(cast.operand(1)).equals(type);
+        && scope.queries().type(cast.operand(1)).equals(type.withCollation(null));
   }
 
   private void convert(Alteration alteration, SetColumnType set, int ordinal, DataType type) {

@@ -8,6 +8,7 @@ import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.time.PartitionConditions;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.error.SqlState;
@@ -113,6 +114,17 @@ final class PartitionBounds {
     return partition(written);
   }
 
+  /** The same, to be compared with other bounds under the collations of the key. */
+  private Partition collated() {
+    List<String> values = new ArrayList<>(written);
+    for (int i = 0; i < values.size(); i++) {
+      if (!isWord(values.get(i)) && Collation.of(types.get(i)) instanceof Collation collation) {
+        values.set(i, values.get(i) + " COLLATE " + ObjectText.name(collation.name()));
+      }
+    }
+    return partition(values);
+  }
+
   private Partition partition(List<String> all) {
     if (bound.remainder() instanceof PartitionBound.Remainder remainder) {
       return new Partition(
@@ -135,8 +147,8 @@ final class PartitionBounds {
     items.add(
         "CASE WHEN %s THEN 'empty' WHEN %s THEN 'overlaps' WHEN %s THEN 'stray' END"
             .formatted(
-                conditions.isEmpty(written()),
-                conditions.overlaps(written()),
+                conditions.isEmpty(collated()),
+                conditions.overlaps(collated()),
                 stray == null ? "FALSE" : "EXISTS (" + stray + ")"));
     written.forEach(value -> items.add(cast(isWord(value) ? "NULL" : value, DataType.VARCHAR)));
     return items.toString();

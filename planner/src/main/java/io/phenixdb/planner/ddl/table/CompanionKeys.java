@@ -2,8 +2,10 @@ package io.phenixdb.planner.ddl.table;
 
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
@@ -14,6 +16,8 @@ import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -49,8 +53,44 @@ public final class CompanionKeys {
   private static int compared(
       DdlScope scope, TableDraft draft, int ordinal, boolean nullsNotDistinct) {
     ColumnDefinition column = draft.columns.get(ordinal);
+    SqlNode value = compared(Trees.name(column.name()), column, nullsNotDistinct);
+    return value instanceof SqlIdentifier
+        ? ordinal
+        : new IndexedColumns(scope, draft).kept(value, ColumnDefinition.INDEX_EXPRESSION);
+  }
+
+  /** A foreign key with the hidden columns that it needs to be compared with a companion key. */
+  public static ForeignKeyDefinition withSortKeys(
+      DdlScope scope, TableDraft draft, ForeignKeyDefinition key, TableDefinition parent) {
+    List<ColumnDefinition> targets =
+        key.referencedColumns().stream().map(parent.columns()::get).toList();
+    if (targets.stream()
+        .allMatch(each -> each.collation() == null || each.collation().deterministic())) {
+      return key.withSortKeys(null);
+    }
+    boolean nullsNotDistinct =
+        ForeignKeyPlanner.keyOf(parent, key.referencedColumns()).orElseThrow().nullsNotDistinct();
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < targets.size(); i++) {
+      SqlNode own = Trees.name(draft.columns.get(key.columns().get(i)).name());
+      SqlNode value =
+          new SqlCase(
+              SqlParserPos.ZERO,
+              null,
+              SqlNodeList.of(SqlStdOperatorTable.IS_NOT_NULL.createCall(SqlParserPos.ZERO, own)),
+              SqlNodeList.of(compared(own, targets.get(i), nullsNotDistinct)),
+              SqlLiteral.createNull(SqlParserPos.ZERO));
+      int ordinal = new IndexedColumns(scope, draft).kept(value, ColumnDefinition.REFERENCE_KEY);
+      names.add(draft.columns.get(ordinal).name());
+    }
+    return key.withSortKeys(names);
+  }
+
+  /** What a companion key holds for a value of a column. */
+  private static SqlNode compared(
+      SqlNode given, ColumnDefinition column, boolean nullsNotDistinct) {
     SqlParserPos position = SqlParserPos.ZERO;
-    SqlNode value = new SqlIdentifier(column.name(), position);
+    SqlNode value = given;
     if (column.collation() instanceof Collation collation && !collation.deterministic()) {
       value =
           FunctionOperator.call(
@@ -64,13 +104,16 @@ public final class CompanionKeys {
     if (nullsNotDistinct && !column.isIndexCondition()) {
       value = SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(position, value);
     }
-    return value instanceof SqlIdentifier
-        ? ordinal
-        : new IndexedColumns(scope, draft).kept(value, ColumnDefinition.INDEX_EXPRESSION);
+    return value;
   }
 
   private static void freeUnused(DdlScope scope, TableDraft draft, TableDefinition before) {
     Set<Integer> unused = new HashSet<>();
+    before
+        .foreignKeys()
+        .forEach(key -> unused.addAll(ids(before.columns(), key.comparedColumns(before))));
+    draft.foreignKeys.forEach(
+        key -> unused.removeAll(ids(draft.columns, key.comparedColumns(draft.definition()))));
     before.keys().stream()
         .filter(KeyDefinition::companion)
         .forEach(key -> unused.addAll(ids(before.columns(), key.columns())));

@@ -55,7 +55,7 @@ final class ForeignKeyPlanner {
       ordered.add(columns.get(targets.indexOf(target)));
     }
     String name = ConstraintPlanner.name(draft, constraint, draft.names(columns), "fkey");
-    draft.foreignKeys.add(
+    ForeignKeyDefinition declared =
         new ForeignKeyDefinition(
             name,
             ordered,
@@ -67,7 +67,8 @@ final class ForeignKeyPlanner {
             constraint.timing().deferrable(),
             constraint.timing().notValid(),
             reference.matchFull(),
-            setOnDelete(draft, constraint, ordered)));
+            setOnDelete(draft, constraint, ordered));
+    draft.foreignKeys.add(CompanionKeys.withSortKeys(scope, draft, declared, referenced));
   }
 
   private static @Nullable List<Integer> setOnDelete(
@@ -116,7 +117,7 @@ final class ForeignKeyPlanner {
     return primaryKey.columns();
   }
 
-  private static Optional<KeyDefinition> keyOf(TableDefinition table, List<Integer> columns) {
+  static Optional<KeyDefinition> keyOf(TableDefinition table, List<Integer> columns) {
     return table.keys().stream()
         .filter(key -> new HashSet<>(key.columns()).equals(new HashSet<>(columns)))
         .findFirst();

@@ -86,11 +86,7 @@ public final class IndexedColumns {
       ordinals.add(CatalogNames.column(draft.definition(), own));
       words.add(CatalogNames.last(own));
     } else {
-      int kept = kept(expression, ColumnDefinition.INDEX_EXPRESSION);
-      if (collation != null && !collation.deterministic()) {
-        draft.columns.set(kept, draft.columns.get(kept).withCollation(collation));
-      }
-      ordinals.add(kept);
+      ordinals.add(kept(expression, ColumnDefinition.INDEX_EXPRESSION));
       words.add(word(expression));
     }
     keys.add(key(column, collationText));
@@ -129,7 +125,7 @@ public final class IndexedColumns {
   }
 
   private DataType typeOf(String sql) {
-    return new GenerationPlanner(scope).expression(draft.definition(), sql).type();
+    return scope.queries().typeOf(StoredSql.expression(sql), draft.definition());
   }
 
   /** As PostgreSQL names them. */

@@ -143,7 +143,8 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   /** Refuses a column that differs in its type from the parent's (42804). */
   public static void requireSameType(
       SqlNode place, ColumnDefinition own, ColumnDefinition inherited) {
-    if (!own.type().equals(inherited.type()) || own.domainId() != inherited.domainId()) {
+    if (!own.type().withCollation(null).equals(inherited.type().withCollation(null))
+        || own.domainId() != inherited.domainId()) {
       throw mismatch(
           place,
           "column \""

@@ -9,6 +9,7 @@ import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -102,7 +103,7 @@ public final class PartitionKeys {
     for (int id : partitioning.columnIds()) {
       types.add(
           id == Partitioning.EXPRESSION
-              ? new GenerationPlanner(scope).expression(table, expressions.next()).type()
+              ? scope.queries().typeOf(StoredSql.expression(expressions.next()), table)
               : table.columns().get(table.ordinalOf(id)).type());
     }
     return types;
