@@ -12,6 +12,7 @@ import io.phenixdb.executor.compile.ConstantFolding;
 import io.phenixdb.executor.compile.PlanCompiler;
 import io.phenixdb.executor.connection.ContentionQueue;
 import io.phenixdb.executor.connection.EmbeddedSession;
+import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.RetentionRowRules;
 import io.phenixdb.executor.connection.SessionServices;
 import io.phenixdb.executor.connection.TemporaryTables;
@@ -137,9 +138,7 @@ public final class EmbeddedDatabase implements Database {
       @Nullable Shared shared) {
     try {
       StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
-      if (options.storage().shared() != null) {
-        engine.whenLeading(before -> TemporaryTables.dropAll(engine, planner, before));
-      } else if (!options.storage().readOnly()) {
+      if (options.storage().shared() == null && !options.storage().readOnly()) {
         TemporaryTables.dropAll(engine, planner, engine.catalog());
       }
       return new EmbeddedDatabase(options, engine, planner, name, shared);
@@ -171,6 +170,10 @@ public final class EmbeddedDatabase implements Database {
     if (options.storage().shared() != null) {
       registry.channels().connectTo(engine);
       registry.snapshots().connectTo(engine);
+      engine.whenLeading(before -> {
+        LeaderNeed.endSessionsOfEarlierTerms(registry);
+        TemporaryTables.dropAll(engine, planner, before);
+      });
     }
     registry.publish(name);
     ValueConversion values = new JavaValues(ZoneId.systemDefault());

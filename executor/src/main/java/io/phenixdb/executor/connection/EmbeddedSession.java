@@ -99,19 +99,19 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     this.settings = new SessionSettings(services.defaults(), identity.limits().settings());
     this.limits = new StatementLimits(services, settings, requestCancel);
     this.user = identity.user();
-    this.leader = new LeaderRequirement(services.engine());
+    this.leader = new LeaderRequirement(services.engine(), this::hasStateAtLeader);
     this.onClose = onClose;
     this.id = services.registry().newId();
     this.connectedMillis = services.clock().millis();
     this.machine = new TransactionMachine(services.registry().channels(), lock);
     this.channels = new SessionSubscriptions(services.registry().channels(), machine.effects(), id);
     this.temporaryTables = new TemporaryTables(services, id);
-    this.transactions =
-        new TransactionScope(services, id, temporaryTables::endTransaction, machine);
+    this.transactions = new TransactionScope(services, id, this::beforeCommit, machine);
     this.locks =
         new SessionLocks(
             services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
     locks.refuseWhile(services.engine()::defersToLeader);
+    locks.confirmBy(leader::confirmState);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
     this.values = services.values().in(settings.datetimeInput(services.clock()));
@@ -127,6 +127,15 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     options.begin();
     services.registry().add(this);
     token.watch();
+  }
+
+  private boolean hasStateAtLeader() {
+    return temporaryTables.areCommitted() || locks.holdsAny();
+  }
+
+  private void beforeCommit(Transaction transaction) {
+    leader.confirmState();
+    temporaryTables.endTransaction(transaction);
   }
 
   private void renewView() {
@@ -255,6 +264,9 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
             SqlState.CONNECTION_DOES_NOT_EXIST, endReason + "; connect again");
       }
       leader.check();
+      if (lock.getHoldCount() == 1) {
+        leader.checkState();
+      }
       options.follow();
       schemas.follow();
       return call.get();

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.planner.builtin.CatalogFunction;
 import io.phenixdb.planner.builtin.LockFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
@@ -66,5 +67,14 @@ public enum LeaderNeed {
         || !session.locks().isEmpty()
         || session.options().hasNamedStatements()
         || !session.channels().listening().isEmpty();
+  }
+
+  /** Ends the sessions whose state belongs to an earlier term, and so releases their locks. */
+  public static void endSessionsOfEarlierTerms(SessionRegistry registry) {
+    for (SessionRegistry.SessionInfo each : registry.sessions()) {
+      if (each instanceof EmbeddedSession session && session.leader().hasLostState()) {
+        session.end(LeaderRequirement.STATE_LOST);
+      }
+    }
   }
 }

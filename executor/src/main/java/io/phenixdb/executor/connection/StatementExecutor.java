@@ -204,6 +204,7 @@ final class StatementExecutor {
     RunningStatement statement = start(prepared, cancellation, turn);
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
+      session.leader().checkState(); // The snapshot may be without the temporary tables.
       @Nullable Object[] parameters = parameters(plan, values);
       statement.track(values, 1);
       if (plan.readsFiles() || plan.body() instanceof CommandBody) {

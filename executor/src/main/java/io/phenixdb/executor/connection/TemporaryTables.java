@@ -23,6 +23,7 @@ import java.util.List;
 public final class TemporaryTables {
   private final SessionServices services;
   private final String schema;
+  private volatile boolean committed;
 
   /** The tables of the session with a number of {@link SessionRegistry#newId}. */
   TemporaryTables(SessionServices services, long sessionId) {
@@ -42,7 +43,8 @@ public final class TemporaryTables {
    */
   void endTransaction(Transaction transaction) {
     Catalog catalog = transaction.catalog();
-    if (!catalog.schemas().contains(schema)) {
+    committed = catalog.schemas().contains(schema);
+    if (!committed) {
       return;
     }
     for (TableDefinition table : List.copyOf(catalog.tables().values())) {
@@ -63,8 +65,14 @@ public final class TemporaryTables {
     }
   }
 
+  /** Whether the session has committed its schema. Another leader may have dropped it since. */
+  boolean areCommitted() {
+    return committed;
+  }
+
   /** Drops the tables and what reads them. */
   void drop() {
+    committed = false;
     if (services.engine().catalog().schemas().contains(schema)) {
       try {
         drop(services.engine(), services.planner(), schema);

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -18,6 +19,8 @@ public final class SessionLocks {
   private final Consumer<Runnable> atTransactionEnd;
   private final LongSupplier timeoutMillis;
   private BooleanSupplier elsewhere = () -> false;
+  private Runnable leaderCheck = () -> {};
+  private final AtomicInteger holds = new AtomicInteger();
 
   /** How often the session holds each lock, beside the holds of its transaction. */
   private final Map<AdvisoryLocks.Request, Integer> held = new HashMap<>();
@@ -44,6 +47,11 @@ public final class SessionLocks {
     elsewhere = keptElsewhere;
   }
 
+  /** Names a check that runs before and after a lock is taken, and fails if the locks are void. */
+  public void confirmBy(Runnable check) {
+    leaderCheck = check;
+  }
+
   /**
    * Takes a lock; tells whether it has.
    *
@@ -53,6 +61,7 @@ public final class SessionLocks {
    */
   public boolean take(
       AdvisoryLocks.Key key, boolean shared, boolean ofTransaction, @Nullable Runnable check) {
+    leaderCheck.run();
     if (elsewhere.getAsBoolean()) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
@@ -75,11 +84,13 @@ public final class SessionLocks {
     } else if (!locks.tryTake(request)) {
       return false;
     }
+    holds.incrementAndGet();
     if (ofTransaction) {
-      atTransactionEnd.accept(() -> locks.release(request));
+      atTransactionEnd.accept(() -> release(request));
     } else {
       held.merge(request, 1, Integer::sum);
     }
+    leaderCheck.run();
     return true;
   }
 
@@ -90,19 +101,28 @@ public final class SessionLocks {
       return false;
     }
     held.computeIfPresent(request, (same, count) -> count == 1 ? null : count - 1);
-    locks.release(request);
+    release(request);
     return true;
   }
 
   /** Gives back all holds of the session. */
   public void releaseAll() {
-    held.forEach(
-        (request, count) -> IntStream.range(0, count).forEach(i -> locks.release(request)));
+    held.forEach((request, count) -> IntStream.range(0, count).forEach(i -> release(request)));
     held.clear();
   }
 
   /** Whether the session holds none. */
   public boolean isEmpty() {
     return held.isEmpty();
+  }
+
+  /** Whether the session or its transaction holds any. Thread-safe. */
+  public boolean holdsAny() {
+    return holds.get() > 0;
+  }
+
+  private void release(AdvisoryLocks.Request request) {
+    holds.decrementAndGet();
+    locks.release(request);
   }
 }

@@ -75,7 +75,11 @@ final class WireLayout {
     describe(named("executor.shard.TaskMessage"), field(fragments, "ALL"));
     Map<String, ?> functions = field(fragments, "FUNCTIONS");
     entries.put("tags functions", functions.keySet().stream().sorted().toList());
-    describeJson(named("storage.proxy.StorageProtocol$Change"));
+    classes(
+            "storage.proxy.StorageProtocol$Change",
+            "executor.forwarding.Request",
+            "executor.forwarding.Reply")
+        .forEach(this::describeJson);
   }
 
   /** The items of each method, record, surrogate, set of tags and JSON object. */

@@ -430,7 +430,11 @@ final class Checkpointer {
    */
   synchronized long replace(
       TableStore store, List<Segment> replaced, LongFunction<List<Segment>> copy) {
-    List<Segment> added = copy.apply(purge());
+    long oldest = purge();
+    if (journal != null) {
+      journal.forceFed();
+    }
+    List<Segment> added = copy.apply(oldest);
     swap(store, replaced, 0, added);
     state.snapshots().whenUnpinned(() -> replaced.forEach(Segment::release));
     publish();

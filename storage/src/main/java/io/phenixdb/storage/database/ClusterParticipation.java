@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.CommitLog;
+import io.phenixdb.storage.replication.ReplicatedLog;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.util.List;
@@ -66,6 +67,16 @@ final class ClusterParticipation {
 
   private @Nullable ClusterNode shardedNode() {
     return transactions.isCoordinated() ? node : null;
+  }
+
+  long leaderTerm() {
+    return log instanceof ReplicatedLog replicated ? replicated.distributed().leadingTerm() : 0;
+  }
+
+  void confirmLeaderTerm(long term) {
+    if (shardedNode() instanceof ClusterNode part) {
+      part.confirmLeaderTerm(term);
+    }
   }
 
   long clock() {

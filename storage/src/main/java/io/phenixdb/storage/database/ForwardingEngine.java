@@ -90,6 +90,16 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public long leaderTerm() {
+    return call(StorageEngine::leaderTerm);
+  }
+
+  @Override
+  public void confirmLeaderTerm(long term) {
+    run(engine -> engine.confirmLeaderTerm(term));
+  }
+
+  @Override
   public void catchUp(long staleMillis) {
     run(engine -> engine.catchUp(staleMillis));
   }

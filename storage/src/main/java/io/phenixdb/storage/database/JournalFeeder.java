@@ -74,6 +74,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private final LogCursor cursor;
   private final CommitParts parts;
 
+  /** Commits up to here may predate this feed, so that no pin has kept their removed rows. */
+  private final long recoveredTimestamp;
+
   /** Null until they could be opened. */
   private @Nullable JournalQueues queues;
 
@@ -118,6 +121,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.recorder = options.accesses() ? new AccessRecorder(clock) : null;
     this.cursor = new LogCursor(place.encryption().disk(), place.log(), start.applied().index());
     this.parts = new CommitParts(state.scratchFiles());
+    this.recoveredTimestamp = state.published().timestamp();
     this.catalog = start.catalog();
     this.fedIndex = start.applied().index();
     this.caughtUp = fedIndex;
@@ -319,22 +323,32 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
     ChangeFeed changes = to.feed();
     if (changes != null && index > changes.lastLogIndex()) {
-      List<FedTable> tables = new ArrayList<>();
-      for (TableEffects table : effects.tables()) {
-        TableDefinition definition = after.table(table.tableId());
-        if (definition != null
-            && after.table(definition.name()) != null
-            && (place.shard() == 0 || after.sharding().isPartitioned(table.tableId()))) {
-          FedTable changed = RemovedRows.changes(state, definition, table);
-          boolean altered = !definition.equals(catalog.table(table.tableId()));
-          if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
-            tables.add(changed);
-          }
-        }
-      }
-      changes.append(index, effects.commitTimestamp(), tables, previous(after));
+      feedRows(index, effects, after, changes);
     }
     catalog = after;
+  }
+
+  private void feedRows(
+      long index, CommitEffects effects, CatalogVersion after, ChangeFeed changes) {
+    List<FedTable> tables = new ArrayList<>();
+    for (TableEffects table : effects.tables()) {
+      TableDefinition definition = after.table(table.tableId());
+      if (definition == null
+          || after.table(definition.name()) == null
+          || (place.shard() > 0 && !after.sharding().isPartitioned(table.tableId()))) {
+        continue;
+      }
+      if (effects.commitTimestamp() <= recoveredTimestamp && !RemovedRows.areKept(state, table)) {
+        changes.appendGap(index, effects.commitTimestamp());
+        return;
+      }
+      FedTable changed = RemovedRows.changes(state, definition, table);
+      boolean altered = !definition.equals(catalog.table(table.tableId()));
+      if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
+        tables.add(changed);
+      }
+    }
+    changes.append(index, effects.commitTimestamp(), tables, previous(after));
   }
 
   private @Nullable Long previous(CatalogVersion current) {
@@ -379,6 +393,19 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
     to.force();
     caughtUp = position.index();
+  }
+
+  /** Forces what has been fed. It cannot be fed again once compaction has dropped its rows. */
+  void forceFed() {
+    if (options.changes()) {
+      UninterruptibleCall.run(this::forceQueues);
+    }
+  }
+
+  private synchronized void forceQueues() {
+    if (!closed && queues != null && !queues.areBroken()) {
+      queues.force();
+    }
   }
 
   /** Forgets what is too old or too much. */

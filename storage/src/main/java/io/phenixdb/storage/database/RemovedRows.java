@@ -27,6 +27,15 @@ final class RemovedRows {
 
   private RemovedRows() {}
 
+  /** Whether compaction has left all the rows that a commit removed from a table. */
+  static boolean areKept(DatabaseState state, TableEffects effects) {
+    TableStore store = state.table(effects.tableId());
+    return store == null
+        || batches(effects.ended())
+            .flatMapToLong(Arrays::stream)
+            .allMatch(rowId -> store.find(rowId) != null);
+  }
+
   /** The changes of a table that still exists. */
   static FedTable changes(DatabaseState state, TableDefinition table, TableEffects effects) {
     TableStore store = state.table(table.id());

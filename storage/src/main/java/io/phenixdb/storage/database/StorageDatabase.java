@@ -229,6 +229,16 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public long leaderTerm() {
+    return cluster.leaderTerm();
+  }
+
+  @Override
+  public void confirmLeaderTerm(long term) {
+    cluster.confirmLeaderTerm(term);
+  }
+
+  @Override
   public long clock() {
     return cluster.clock();
   }

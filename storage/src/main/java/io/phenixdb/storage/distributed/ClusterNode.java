@@ -234,6 +234,13 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   @Override
   public void awaitHomeDecided() {}
 
+  /**
+   * Waits until this node has the lease of shard 0's leader in a term; 40001 if the term is over.
+   */
+  public void confirmLeaderTerm(long term) {
+    first().awaitCeiling(clock.now(), term);
+  }
+
   ShardNodes nodes() {
     return nodes;
   }

@@ -142,16 +142,28 @@ final class ShardParticipant {
   /** Waits until this leader has applied every commit that a snapshot will ever contain. */
   void awaitSnapshot(long snapshot, long term) {
     List<Pending> earlier = pendingIn(snapshot);
-    if (commits().ledger().ceiling() - snapshot < HybridClock.span(CEILING_MILLIS / 2)) {
-      var unused = renewCeiling();
-    }
-    while (commits().ledger().ceiling() < snapshot) {
-      requireTerm(term);
-      await(renewCeiling(), term);
-    }
+    awaitCeiling(snapshot, term);
     earlier.forEach(commit -> await(commit.settled(), term));
     requireTerm(term);
     markComplete(snapshot);
+  }
+
+  /** Waits until no later leader can commit at or below a timestamp. */
+  void awaitCeiling(long timestamp, long term) {
+    while (!isUnderCeiling(timestamp)) {
+      requireTerm(term);
+      await(renewCeiling(), term);
+    }
+    requireTerm(term);
+  }
+
+  /** The ceiling is the leader's lease. Using it renews it before it expires. */
+  private boolean isUnderCeiling(long timestamp) {
+    long left = commits().ledger().ceiling() - timestamp;
+    if (left < HybridClock.span(CEILING_MILLIS / 2)) {
+      var unused = renewCeiling();
+    }
+    return left >= 0;
   }
 
   private synchronized CompletableFuture<?> renewCeiling() {
@@ -206,9 +218,16 @@ final class ShardParticipant {
         "a concurrent transaction has changed the catalog; run the transaction again");
   }
 
-  /** Whether its newest state has every commit that is visible on another shard. */
+  /**
+   * Whether its newest state has every commit that is visible on another shard, or that a later
+   * leader may have made.
+   */
   boolean servesNewest() {
-    return leads() && pending.values().stream().allMatch(commit -> commit.intentId() == 0);
+    long term = commits().leadingTerm();
+    return leads()
+        && isUnderCeiling(clock.now())
+        && commits().leadingTerm() == term
+        && pending.values().stream().allMatch(commit -> commit.intentId() == 0);
   }
 
   /**

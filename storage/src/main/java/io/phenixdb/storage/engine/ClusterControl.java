@@ -65,6 +65,15 @@ public interface ClusterControl {
    */
   void whenLeading(Consumer<Catalog> action);
 
+  /** The Raft term in which this node leads shard 0; 0 on a follower and without a cluster. */
+  long leaderTerm();
+
+  /**
+   * With shards, waits until a quorum has recently confirmed a {@link #leaderTerm}; 40001 if that
+   * term is over. Without shards it does nothing, because every commit needs that quorum.
+   */
+  void confirmLeaderTerm(long term);
+
   /**
    * With shards in a cluster, a timestamp above all that this node has committed or read; else 0.
    */

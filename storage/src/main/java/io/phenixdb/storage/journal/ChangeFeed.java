@@ -45,6 +45,9 @@ public final class ChangeFeed implements AutoCloseable {
   /** What passing an entry costs beside its content, as bytes. */
   private static final int ENTRY_BYTES = 1 << 10;
 
+  /** No table has this id. An entry with it stands for a commit whose rows are unknown. */
+  private static final long GAP_TABLE = 0;
+
   private final JournalQueue queue;
 
   /** Where some commits begin, by log index, as readers have found it: later ones start there. */
@@ -57,6 +60,7 @@ public final class ChangeFeed implements AutoCloseable {
   private @Nullable Long completeAfter;
 
   private long lastLogIndex;
+  private volatile Gap gap;
 
   /**
    * Whether commits are not in the order of the log, or there twice: releases that began a file by
@@ -68,18 +72,26 @@ public final class ChangeFeed implements AutoCloseable {
     this.queue = queue;
     this.lastLogIndex = ends.last;
     this.unordered = ends.unordered;
+    this.gap = ends.gap;
   }
+
+  /** The last commit that is missing, or zeros. Readers get only what follows it. */
+  private record Gap(long logIndex, long timestamp) {}
 
   /** What is learned while everything is read at opening. */
   private static final class Ends {
     long last;
     boolean unordered;
+    Gap gap = new Gap(0, 0);
 
     boolean see(ByteReader in) {
       long index = in.getLong();
-      in.getLong();
-      in.getInt();
+      long timestamp = in.getLong();
+      int part = in.getInt();
       if (in.getByte() == 1) {
+        if (part == 0 && in.getVarLong() == 1 && in.getVarLong() == GAP_TABLE) {
+          gap = new Gap(index, timestamp);
+        }
         unordered |= index <= last;
         last = Math.max(last, index);
       }
@@ -133,6 +145,13 @@ public final class ChangeFeed implements AutoCloseable {
     }
     parts.end();
     lastLogIndex = logIndex;
+  }
+
+  /** Notes a commit whose rows are unknown. Reading from a position before it fails from now on. */
+  public synchronized void appendGap(long logIndex, long timestamp) {
+    FedTable.Batches none = new FedTable.Batches(0, List.of());
+    append(logIndex, timestamp, List.of(new FedTable(GAP_TABLE, none, none)), null);
+    gap = new Gap(logIndex, timestamp);
   }
 
   private static void write(FedTable.Batches batches, PartWriter parts) {
@@ -264,7 +283,7 @@ public final class ChangeFeed implements AutoCloseable {
         return completeAfter == null;
       });
     }
-    return completeAfter;
+    return completeAfter == null ? null : Math.max(completeAfter, gap.timestamp());
   }
 
   private void requireKept(long index) {
@@ -273,13 +292,13 @@ public final class ChangeFeed implements AutoCloseable {
       first[0] = in.getLong();
       return false;
     });
-    if (index > lastLogIndex() || (index < first[0] && !unordered)) {
+    if (index > lastLogIndex() || index < gap.logIndex() || (index < first[0] && !unordered)) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "commit "
               + index
               + " is not in the change feed, so changes behind it may be missing: it is older than"
-              + " journal_keep_days, or of another database; go on behind commit 0 for all that is kept");
+              + " journal_keep_days or the start of the feed, or of another database; go on behind commit 0 for all that is kept");
     }
   }
 
@@ -305,7 +324,8 @@ public final class ChangeFeed implements AutoCloseable {
             }
           }
           unmarkedBytes[0] += in.remaining() + ENTRY_BYTES;
-          if (timestamp < fromTimestamp || index <= request.afterIndex()) {
+          if (timestamp < fromTimestamp
+              || index <= Math.max(request.afterIndex(), gap.logIndex())) {
             return true;
           }
           if (part == 0) {

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.EventJournal.AuditEvent;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -329,6 +330,40 @@ class JournalTest {
       bytes.seek(offset);
       bytes.write(bits == 0 ? before.getOrDefault(file, old) : old ^ bits);
       before.put(file, old);
+    }
+  }
+
+  @Test
+  void aFeedEnabledAfterACrashStartsBehindCompactedRows() throws IOException {
+    Path original = folder.resolve("db");
+    Path crashed = folder.resolve("copy");
+    try (StorageEngine engine = open(original, false, false)) {
+      Tables.create(engine, TABLE);
+      Tables.insert(engine, TABLE, row(1, "one"));
+      engine.checkpoint();
+      Tables.insert(engine, TABLE, row(2, "two"));
+      delete(engine, 1);
+      ((ShardedEngine) engine).shard(0).maintenance().maintainRows();
+      assertEquals(List.of(), engine.segments());
+      Tables.insert(engine, TABLE, row(3, "three"));
+      engine.sync();
+      copy(original, crashed);
+    }
+    for (int opening = 0; opening < 2; opening++) {
+      try (StorageEngine engine = open(crashed, false, true)) {
+        engine.checkpoint();
+        assertEquals(List.of("+3 three"), changes(engine, 0));
+        long[] last = {0};
+        engine.journal().changes(TABLE.id(), 0, (index, _, _) -> last[0] = index);
+        FeedRequest beforeGap = new FeedRequest(TABLE.id(), 0, last[0] - 2, false, () -> false);
+        assertEquals(
+            "55000",
+            assertThrows(
+                    DatabaseException.class,
+                    () -> engine.journal().changes(beforeGap, (_, _, _) -> {}))
+                .code());
+        assertEquals(List.of(), engine.check().problems());
+      }
     }
   }
 }
