@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * after the last one. {@code 0cf23f79-answers.tsv} has queries and the answers that it gave.
  */
 class SecondReleaseDataTest {
-  private static final int SALES_IN_BACKUP = 999;
+  static final int SALES_IN_BACKUP = 999;
 
   @TempDir Path folder;
 
@@ -66,7 +66,7 @@ class SecondReleaseDataTest {
   }
 
   /** The answers stay the same once new files have replaced the old ones. */
-  private static void use(String url, int sales) throws Exception {
+  static void use(String url, int sales) throws Exception {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       checkAnswers(statement, sales);
