@@ -45,7 +45,7 @@ public final class RecallSpeedBenchmark implements Benchmark {
       measure(VectorData.hard(bench.scale().vectors(), queries, NEIGHBOURS), bench, measurements);
       VectorData digits = VectorData.digits(queries, NEIGHBOURS).orElse(null);
       if (digits == null) {
-        bench.say("no digits: there is no folder shared/data/mnist");
+        bench.say("no digits: set PHENIX_MNIST to the path of MNIST's t10k-images-idx3-ubyte.gz");
       } else {
         measure(digits, bench, measurements);
       }

@@ -63,23 +63,20 @@ record VectorData(String name, float[][] vectors, float[][] queries, NearestNeig
 
   /**
    * Handwritten digits of 28 x 28 pixels, the first 9,000 indexed and the rest as queries; empty
-   * when no folder {@code shared/data/mnist} beside or above the working folder holds them.
+   * unless the variable {@code PHENIX_MNIST} names the file of MNIST's test images.
    */
   static Optional<VectorData> digits(int queries, int neighbours) throws IOException {
-    for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-      Path file = at.resolve("shared").resolve("data").resolve("mnist").resolve(IMAGES);
-      if (Files.isRegularFile(file)) {
-        float[][] all = images(file);
-        return Optional.of(
-            of(
-                "digits",
-                Arrays.copyOf(all, IMAGES_INDEXED),
-                Arrays.copyOfRange(
-                    all, IMAGES_INDEXED, Math.min(all.length, IMAGES_INDEXED + queries)),
-                neighbours));
-      }
+    String file = System.getenv("PHENIX_MNIST");
+    if (file == null) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    float[][] all = images(Path.of(file));
+    return Optional.of(
+        of(
+            "digits",
+            Arrays.copyOf(all, IMAGES_INDEXED),
+            Arrays.copyOfRange(all, IMAGES_INDEXED, Math.min(all.length, IMAGES_INDEXED + queries)),
+            neighbours));
   }
 
   static float[][] images(Path file) throws IOException {
