@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +39,21 @@ final class ChangeRows {
   private final List<ColumnBuilder> values = new ArrayList<>();
   private int count;
 
+  /** The table whose changes are being added: the result's, or one that inherits it. */
+  private TableDefinition source;
+
   ChangeRows(TableDefinition table, ExecutionContext context) {
     this.table = table;
+    this.source = table;
     this.context = context;
     for (ColumnDefinition column : table.columns()) {
       values.add(new ColumnBuilder(column.type()));
     }
   }
 
-  void add(long logIndex, long timestamp, TableChanges changes) {
-    KeyDefinition key = table.primaryKey();
+  void add(TableDefinition changed, long logIndex, long timestamp, TableChanges changes) {
+    source = changed;
+    KeyDefinition key = source.primaryKey();
     Set<List<Object>> removed = keys(key, changes.removed());
     Set<List<Object>> added = keys(key, changes.added());
     for (ChangedRows batch : changes.removed()) {
@@ -84,9 +90,9 @@ final class ChangeRows {
 
   /** The columns of a batch by their ordinal in the table of today, null where it has none. */
   private @Nullable ColumnVector[] columns(ChangedRows batch) {
-    @Nullable ColumnVector[] columns = new @Nullable ColumnVector[table.columns().size()];
+    @Nullable ColumnVector[] columns = new @Nullable ColumnVector[source.columns().size()];
     for (int i = 0; i < columns.length; i++) {
-      ColumnDefinition wanted = table.columns().get(i);
+      ColumnDefinition wanted = source.columns().get(i);
       for (int j = 0; j < batch.columnIds().length; j++) {
         ColumnVector column = batch.rows().column(j);
         if (batch.columnIds()[j] == wanted.id()
@@ -113,6 +119,7 @@ final class ChangeRows {
       @Nullable String paired,
       String single) {
     @Nullable ColumnVector[] columns = columns(batch);
+    int[] ordinals = IntStream.range(0, values.size()).map(this::ordinalInSource).toArray();
     long micros = DateTimes.toLocal((timestamp >> COUNTER_BITS) * 1_000, context.zone());
     for (int row = 0; row < batch.rows().size(); row++) {
       boolean isPaired = key != null && others.contains(key(key, columns, row));
@@ -123,8 +130,8 @@ final class ChangeRows {
       change.appendString(kind);
       committedAt.appendLong(micros);
       commitId.appendLong(logIndex);
-      for (int i = 0; i < columns.length; i++) {
-        ColumnVector column = columns[i];
+      for (int i = 0; i < ordinals.length; i++) {
+        ColumnVector column = ordinals[i] < 0 ? null : columns[ordinals[i]];
         if (column == null) {
           values.get(i).appendNull();
         } else {
@@ -133,6 +140,14 @@ final class ChangeRows {
       }
       count++;
     }
+  }
+
+  private int ordinalInSource(int ordinal) {
+    if (source.id() == table.id()) {
+      return ordinal;
+    }
+    ColumnDefinition column = table.columns().get(ordinal);
+    return column.isHidden() ? -1 : source.columnOrdinal(column.name());
   }
 
   int count() {

@@ -8,10 +8,12 @@ import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** CHANGES: what commits have done to a table, oldest first; it may wait for the first of them. */
 public final class ChangesOperator implements Operator {
@@ -21,11 +23,13 @@ public final class ChangesOperator implements Operator {
   private static final long LONGEST_SLEEP_NANOS = 50_000_000;
 
   private final PhysicalPlan.Changes plan;
+  private final List<TableDefinition> tables;
   private final List<Evaluator> arguments;
 
   /** An operator with the evaluators of its plan's arguments. */
   public ChangesOperator(PhysicalPlan.Changes plan, List<Evaluator> arguments) {
     this.plan = plan;
+    this.tables = Stream.concat(Stream.of(plan.table()), plan.descendants().stream()).toList();
     this.arguments = List.copyOf(arguments);
   }
 
@@ -48,31 +52,42 @@ public final class ChangesOperator implements Operator {
               sinceMillis,
               after,
               plan.ofConsumer(),
-              () -> rows.count() >= enough);
-      read(request, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
+              () -> {
+                context.checkCancelled();
+                return rows.count() >= enough;
+              });
+      read(request, enough, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
     }
     return new Slices(rows.build(), null);
   }
 
-  private static void read(
-      FeedRequest request, long waitNanos, ChangeRows rows, ExecutionContext context) {
+  private void read(
+      FeedRequest request, long enough, long waitNanos, ChangeRows rows, ExecutionContext context) {
     EventJournal journal = context.systemTables().journal();
     long start = System.nanoTime();
     long left;
     do {
       long seen = journal.lastChange(request.tableId());
-      journal.changes(
-          request,
-          (logIndex, timestamp, changes) -> {
-            context.checkCancelled();
-            rows.add(logIndex, timestamp, changes);
-          });
+      long seenBelow = lastChangeOfDescendants(journal);
+      if (tables.size() == 1) {
+        journal.changes(
+            request,
+            (commit, timestamp, changes) -> rows.add(plan.table(), commit, timestamp, changes));
+      } else {
+        new MergedChanges(journal, request, enough).read(tables, rows);
+      }
       left = rows.count() > 0 ? 0 : waitNanos - (System.nanoTime() - start);
       while (left > 0
+          && lastChangeOfDescendants(journal) == seenBelow
           && !journal.awaitChange(request.tableId(), seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
         context.checkCancelled();
         left = waitNanos - (System.nanoTime() - start);
       }
     } while (left > 0);
+  }
+
+  /** A number that changes with each commit to one of them. */
+  private long lastChangeOfDescendants(EventJournal journal) {
+    return plan.descendants().stream().mapToLong(table -> journal.lastChange(table.id())).sum();
   }
 }

@@ -43,13 +43,11 @@ final class Explanations {
           case PlannedStatement.Explain inner ->
               throw new DatabaseException(
                   SqlState.SYNTAX_ERROR, "EXPLAIN explains a statement, not another EXPLAIN");
-          case Command.SetTier move -> move.rows().plan();
           case Command.CopyTo copy -> copy.query().plan();
           case Command command ->
               throw new DatabaseException(
                   SqlState.FEATURE_NOT_SUPPORTED,
-                  "EXPLAIN explains queries, INSERT, UPDATE, DELETE, MERGE, COPY TO and ALTER TABLE"
-                      + " SET TIER");
+                  "EXPLAIN explains queries, INSERT, UPDATE, DELETE, MERGE and COPY TO");
         };
     List<String> lines = new ArrayList<>();
     QueryProfile profile = null;

@@ -10,6 +10,7 @@ import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.engine.TableStorage;
@@ -41,10 +42,24 @@ final class MaintenanceCommands {
 
   /** Where a row lies is no matter of transactions: the move stands even after a rollback. */
   Outcome setTier(Command.SetTier move, @Nullable Object[] parameters, CommandContext context) {
+    long moved = 0;
+    List<String> warnings = new ArrayList<>();
+    for (Command.SetTier.Rows part : move.parts()) {
+      Outcome outcome = move(part, move.target(), parameters, context);
+      moved += outcome.updateCount();
+      warnings.addAll(outcome.warnings());
+    }
+    return new Outcome(moved, List.of(), warnings);
+  }
+
+  private Outcome move(
+      Command.SetTier.Rows rows,
+      TierPlace target,
+      @Nullable Object[] parameters,
+      CommandContext context) {
     RowIdSet rowIds = new RowIdSet();
     long uncommitted = 0;
-    try (BatchCursor cursor =
-        runner.open(move.rows().plan(), context.execution(parameters, null))) {
+    try (BatchCursor cursor = runner.open(rows.ids().plan(), context.execution(parameters, null))) {
       Batch batch = cursor.next();
       while (batch != null) {
         context.activity().cancellation().check();
@@ -65,9 +80,9 @@ final class MaintenanceCommands {
         context
             .engine()
             .moveTo(
-                move.table(),
+                rows.table(),
                 rowIds,
-                move.target(),
+                target,
                 "ALTER TABLE ... SET TIER",
                 done -> {
                   context.activity().cancellation().check();

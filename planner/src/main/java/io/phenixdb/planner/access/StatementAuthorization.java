@@ -146,7 +146,7 @@ public final class StatementAuthorization {
       }
       case Command.CreateTableAs create -> changes(create.changes());
       case Command.Cluster cluster -> owner(cluster.table());
-      case Command.SetTier move -> owner(move.table());
+      case Command.SetTier move -> move.parts().forEach(part -> owner(part.table()));
       case Command.RefreshView refresh -> owner(refresh.view());
       case Command.RefreshContinuous refresh -> owner(refresh.view());
       case Command.SetFinalBefore set -> owner(set.view());

@@ -5,6 +5,7 @@ import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.type.DataType;
+import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 
@@ -15,16 +16,22 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
  */
 final class ChangesFunction extends TableOperator {
   private final TableDefinition table;
+  private final List<TableDefinition> descendants;
   private final boolean ofConsumer;
 
-  ChangesFunction(TableDefinition table, boolean ofConsumer) {
-    super("CHANGES(" + table.name() + ")");
+  ChangesFunction(TableDefinition table, List<TableDefinition> descendants, boolean ofConsumer) {
+    super("CHANGES(" + table.name() + (descendants.isEmpty() ? ")" : " *)"));
+    this.descendants = descendants;
     this.table = table;
     this.ofConsumer = ofConsumer;
   }
 
   TableDefinition table() {
     return table;
+  }
+
+  List<TableDefinition> descendants() {
+    return descendants;
   }
 
   boolean isOfConsumer() {

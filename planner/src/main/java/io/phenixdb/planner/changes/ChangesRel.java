@@ -39,6 +39,7 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer)
         .item("table", function.table().name())
+        .item("descendants", function.descendants().size())
         .item("operands", operands);
   }
 
@@ -46,6 +47,7 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
   public PhysicalPlan lower(PlanLowering lowering) {
     return new PhysicalPlan.Changes(
         function.table(),
+        function.descendants(),
         operands.stream().map(lowering::expression).toList(),
         function.isOfConsumer(),
         lowering.columns(getRowType()),

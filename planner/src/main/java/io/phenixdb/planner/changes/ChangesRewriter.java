@@ -12,6 +12,7 @@ import io.phenixdb.planner.function.TimeBucketCalls;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.access.Privilege;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -25,6 +26,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -35,7 +37,7 @@ public final class ChangesRewriter {
   private static final String NAME = "CHANGES";
   private static final String CONSUMER = "CONSUMER";
   private static final Set<String> ARGUMENTS =
-      Set.of("SINCE", "AFTER", CONSUMER, "WAIT", "MAX_ROWS");
+      Set.of("SINCE", "AFTER", CONSUMER, "WAIT", "MAX_ROWS", "CHILDREN");
 
   private ChangesRewriter() {}
 
@@ -118,7 +120,23 @@ public final class ChangesRewriter {
             typed(given.get("AFTER"), number(0), DataType.BIGINT),
             typed(given.get("WAIT"), text("0 seconds"), DataType.INTERVAL_MICROS),
             typed(given.get("MAX_ROWS"), number(Long.MAX_VALUE), DataType.BIGINT));
-    return new ChangesFunction(table, consumer != null).table(call.getParserPosition(), operands);
+    List<TableDefinition> descendants =
+        includesChildren(given.get("CHILDREN"))
+            ? new Inheritance(context.catalog()).descendants(table)
+            : List.of();
+    return new ChangesFunction(table, descendants, consumer != null)
+        .table(call.getParserPosition(), operands);
+  }
+
+  private static boolean includesChildren(@Nullable SqlNode argument) {
+    if (argument == null) {
+      return true;
+    }
+    if (argument instanceof SqlLiteral literal && literal.getValue() instanceof Boolean value) {
+      return value;
+    }
+    throw StatementErrors.at(
+        argument, SqlState.INVALID_ARGUMENT, "CHILDREN of CHANGES must be TRUE or FALSE");
   }
 
   /** The arguments behind the table, by their names in upper case. */
@@ -148,7 +166,7 @@ public final class ChangesRewriter {
     return StatementErrors.at(
         place,
         SqlState.UNDEFINED_FUNCTION,
-        "CHANGES takes a table, then by name SINCE, AFTER or CONSUMER, WAIT and MAX_ROWS",
+        "CHANGES takes a table, then by name SINCE, AFTER or CONSUMER, WAIT, MAX_ROWS and CHILDREN",
         "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
   }
 }

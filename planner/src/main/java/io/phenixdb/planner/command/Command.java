@@ -124,9 +124,11 @@ public sealed interface Command extends PlannedStatement {
   /** DEALLOCATE; null for all. */
   record DeallocateNamed(@Nullable String name) implements Command {}
 
-  /** ALTER TABLE SET TIER: {@code rows} returns row ids in its only column. */
-  record SetTier(TableDefinition table, TierPlace target, PlannedStatement.Query rows)
-      implements Command {}
+  /** ALTER TABLE SET TIER, with the rows of the table and of each descendant. */
+  record SetTier(TableDefinition table, TierPlace target, List<Rows> parts) implements Command {
+    /** The rows of one table: {@code ids} returns their row ids in its only column. */
+    public record Rows(TableDefinition table, PlannedStatement.Query ids) {}
+  }
 
   /** CLUSTER, by the column with an id. */
   record Cluster(TableDefinition table, int columnId) implements Command {}

@@ -70,7 +70,8 @@ record TableStatements(TableDefinition table, Catalog catalog) {
   List<String> tiering() {
     List<String> statements = new ArrayList<>();
     if (table.tiering() instanceof TieringDefinition tiering && hasAge(tiering)) {
-      statements.add(alter("SET " + DdlText.tiering(table, tiering)));
+      statements.add(
+          new DdlText(catalog).alterOnly(table) + " SET " + DdlText.tiering(table, tiering));
     }
     tierPolicies().forEach(policy -> statements.add(new DdlText(catalog).of(policy)));
     return statements;

@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.protocol.NotSent;
 import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
@@ -420,6 +421,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * What commits have done to a table, oldest first: change, moment, commit, then the table's
    * columns.
    *
+   * @param descendants whose changes are included; this operator never runs on another node
    * @param arguments the same for all rows: the timestamp of the session's zone from which on; the
    *     commit behind which; the interval to wait for the first change; how many rows are enough
    * @param ofConsumer whether that commit is the position of a consumer
@@ -427,6 +429,7 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
   @WireName("Changes")
   record Changes(
       TableDefinition table,
+      @NotSent List<TableDefinition> descendants,
       List<Expression> arguments,
       boolean ofConsumer,
       List<PlanColumn> columns,

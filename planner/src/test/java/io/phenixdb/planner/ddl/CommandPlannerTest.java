@@ -372,7 +372,7 @@ final class CommandPlannerTest {
     Command.SetTier command =
         (Command.SetTier) fixture.command("ALTER TABLE paper SET TIER COLD WHERE id > 1354");
     assertEquals(Tier.COLD, command.target().tier());
-    assertEquals(1, command.rows().plan().columns().size());
+    assertEquals(1, command.parts().getFirst().ids().plan().columns().size());
   }
 
   @Test

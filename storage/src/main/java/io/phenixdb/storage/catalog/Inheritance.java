@@ -43,6 +43,11 @@ public record Inheritance(Catalog catalog) {
     return all;
   }
 
+  /** The {@link #family} without the table itself. */
+  public List<TableDefinition> descendants(TableDefinition table) {
+    return family(table).stream().skip(1).toList();
+  }
+
   /** The parents from which a table has a column. */
   public List<TableDefinition> givingColumn(TableDefinition table, String column) {
     return parents(table).stream().filter(parent -> parent.columnOrdinal(column) >= 0).toList();

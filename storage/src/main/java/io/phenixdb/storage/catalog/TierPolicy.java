@@ -25,4 +25,9 @@ public record TierPolicy(
   public TierPolicy withCondition(@Nullable String other) {
     return new TierPolicy(tableId, name, target, afterMonths, afterMicros, ofNoAccess, other);
   }
+
+  /** The same policy for another table. */
+  public TierPolicy ofTable(long id) {
+    return new TierPolicy(id, name, target, afterMonths, afterMicros, ofNoAccess, condition);
+  }
 }

@@ -72,7 +72,7 @@ public final class TargetFeed {
     List<String> aliases = new ArrayList<>(FEED_COLUMNS);
     aliases.addAll(currentColumns(table));
     String query =
-        "SELECT \"$change\", \"$commit_id\", %s FROM TABLE(CHANGES(%s, AFTER => %d, MAX_ROWS => %d)) AS c (%s)"
+        "SELECT \"$change\", \"$commit_id\", %s FROM TABLE(CHANGES(%s, AFTER => %d, MAX_ROWS => %d, CHILDREN => FALSE)) AS c (%s)"
             .formatted(
                 SqlText.identifiers(table.columnNames()),
                 SqlText.literal(table.target().sql()),

@@ -129,10 +129,13 @@ public final class AlterTablePlanner {
               action, "SET TIER must be the only action", "write a statement of its own");
         }
         CatalogNames.requireLocal(found, action, "have tiers");
-        return setTier(found, setTier);
+        return setTier(found, setTier, statement.table() instanceof OnlyName);
       }
     }
-    if (found.lineage() != null || !new Inheritance(scope.catalog()).children(found).isEmpty()) {
+    if (found.lineage() != null
+        || (found.query() == null
+            && statement.actions().stream().anyMatch(SetLineage.class::isInstance))
+        || !new Inheritance(scope.catalog()).children(found).isEmpty()) {
       return statement.actions().size() > 1
           ? oneByOne(statement)
           : new InheritedAlteration(
@@ -456,8 +459,18 @@ public final class AlterTablePlanner {
                 set.force() ? set.on() : known.forced())));
   }
 
-  private Command setTier(TableDefinition table, SetTier node) {
+  private Command setTier(TableDefinition table, SetTier node, boolean only) {
     TierPlace target = TieringPlanner.place(node.tier(), scope.catalog());
+    List<TableDefinition> tables =
+        only ? List.of(table) : new Inheritance(scope.catalog()).family(table);
+    return new Command.SetTier(
+        table,
+        target,
+        tables.stream().map(each -> rowsToMove(each, table.name().name(), node, target)).toList());
+  }
+
+  private Command.SetTier.Rows rowsToMove(
+      TableDefinition table, String name, SetTier node, TierPlace target) {
     SqlParserPos position = node.getParserPosition();
     SqlIdentifier full =
         table.continuous() == null
@@ -471,11 +484,11 @@ public final class AlterTablePlanner {
       }
     }
     TieredTable others = new TieredTable(position, OnlyName.of(full), tiers);
-    SqlIdentifier alias = new SqlIdentifier(table.name().name(), position);
+    SqlIdentifier alias = new SqlIdentifier(name, position);
     SqlNode rowId =
         SqlStdOperatorTable.AS.createCall(
             position,
-            new SqlIdentifier(List.of(table.name().name(), "$row_id"), position),
+            new SqlIdentifier(List.of(name, "$row_id"), position),
             new SqlIdentifier("row_id", position));
     SqlSelect rows =
         Selects.of(
@@ -484,6 +497,6 @@ public final class AlterTablePlanner {
             SqlStdOperatorTable.AS.createCall(position, others, alias),
             node.where());
     PlannedStatement.Query query = scope.queries().query(rows);
-    return new Command.SetTier(table, target, query);
+    return new Command.SetTier.Rows(table, query);
   }
 }

@@ -3,19 +3,24 @@ package io.phenixdb.planner.ddl.alter;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.alter.AddColumn;
 import io.phenixdb.parser.ddl.alter.AddConstraint;
+import io.phenixdb.parser.ddl.alter.AddTierPolicy;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
+import io.phenixdb.parser.ddl.alter.DropTierPolicy;
 import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.RenameConstraint;
 import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.ddl.alter.SetLineage;
+import io.phenixdb.parser.ddl.alter.SetTiering;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.ddl.table.LineagePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.stored.StoredSql;
@@ -25,6 +30,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -118,7 +124,15 @@ public final class InheritedAlteration {
               ? isInheritable(named.name())
               : dropsExpression(named) ->
           family(_ -> List.of()).forEach(this::own);
-      case SetColumnDefault _, SetColumnNotNull _ ->
+      case SetLineage set when set.action() == SetLineage.Kind.INHERIT -> {
+        own(table);
+        inheritance
+            .family(table)
+            .forEach(each -> stages.add(now -> withTierRules(now, each, set.name())));
+      }
+      case AddTierPolicy add -> tierPolicy(add.name(), false);
+      case DropTierPolicy drop -> tierPolicy(drop.name(), true);
+      case SetColumnDefault _, SetColumnNotNull _, SetTiering _ ->
           (only ? List.of(table) : inheritance.family(table)).forEach(this::own);
       default -> own(table);
     }
@@ -246,6 +260,41 @@ public final class InheritedAlteration {
       return DdlScope.changed(TAG, List.of());
     });
     passOnChecks();
+  }
+
+  private static Command withTierRules(DdlScope now, TableDefinition heir, SqlIdentifier parent) {
+    TableDraft draft = new TableDraft(current(now, heir));
+    List<CatalogChange> changes =
+        new ArrayList<>(
+            TieringPlanner.inherit(draft, List.of(now.names().table(parent)), now.catalog()));
+    if (!Objects.equals(draft.tiering, heir.tiering())) {
+      changes.add(new CatalogChange.AlterTable(draft.definition()));
+    }
+    return DdlScope.changed(TAG, changes);
+  }
+
+  /** Passes the action on to the descendants that have a policy, or to those that lack it. */
+  private void tierPolicy(SqlIdentifier written, boolean present) {
+    own(table);
+    if (only) {
+      return;
+    }
+    String name = CatalogNames.last(written);
+    for (TableDefinition heir : inheritance.descendants(table)) {
+      if ((TierPolicyPlanner.find(scope.catalog(), heir, name) != null) != present) {
+        continue;
+      }
+      if (present) {
+        own(heir);
+      } else {
+        stages.add(now -> {
+          TierPolicy added =
+              Objects.requireNonNull(TierPolicyPlanner.find(now.catalog(), table, name));
+          return DdlScope.changed(
+              TAG, List.of(new CatalogChange.PutTierPolicy(added.ofTable(heir.id()))));
+        });
+      }
+    }
   }
 
   private void addCheck(TableConstraint constraint) {

@@ -32,7 +32,9 @@ import io.phenixdb.planner.resolve.UnqualifiedColumns;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.tiering.TierRules;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -81,8 +83,27 @@ public final class TierPolicyPlanner {
         added);
   }
 
+  static @Nullable TierPolicy find(Catalog catalog, TableDefinition table, String name) {
+    return catalog.tierPolicies().stream()
+        .filter(policy -> policy.tableId() == table.id() && policy.name().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether a table's policy is the copy of a parent's, which its own may replace. */
+  private boolean isInherited(TableDefinition table, String name) {
+    Catalog catalog = scope.catalog();
+    return find(catalog, table, name) instanceof TierPolicy own
+        && new Inheritance(catalog)
+            .parents(table).stream()
+                .anyMatch(parent -> catalog.tierPolicies().contains(own.ofTable(parent.id())));
+  }
+
   void add(Alteration alteration, AddTierPolicy node) {
     String name = CatalogNames.last(node.name());
+    if (isInherited(alteration.table, name)) {
+      alteration.after.add(new CatalogChange.DropTierPolicy(alteration.table.id(), name));
+    }
     if (known(alteration).anyMatch(policy -> policy.name().equals(name))) {
       throw StatementErrors.at(
           node.name(),

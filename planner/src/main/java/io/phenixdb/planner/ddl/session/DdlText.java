@@ -319,10 +319,16 @@ public final class DdlText {
         : what + " AFTER " + new TierAge(step.afterMonths(), step.afterMicros()).sql();
   }
 
+  /** The start of an ALTER TABLE that leaves a table's children as they are. */
+  public String alterOnly(TableDefinition table) {
+    return "ALTER TABLE "
+        + (new Inheritance(catalog).children(table).isEmpty() ? "" : "ONLY ")
+        + ObjectText.name(table.name());
+  }
+
   /** {@code ALTER TABLE ... ADD TIER POLICY}. */
   public String of(TierPolicy policy) {
-    return "ALTER TABLE "
-        + ObjectText.name(table(policy.tableId()).name())
+    return alterOnly(table(policy.tableId()))
         + " ADD TIER POLICY "
         + Identifiers.text(policy.name())
         + " MOVE TO "

@@ -15,6 +15,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.OnCommit;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
@@ -80,6 +81,9 @@ public final class CreateTablePlanner {
     lineage.addChecks(statement);
     addPartitioning(draft, statement);
     addTiering(draft, statement);
+    after.addAll(
+        TieringPlanner.inherit(
+            draft, new Inheritance(scope.catalog()).parents(draft.definition()), scope.catalog()));
     new VersioningPlanner(scope).add(draft, statement);
     draft.onCommit = onCommit(statement);
     CompanionKeys.reconcile(scope, draft);

@@ -5,15 +5,20 @@ import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.apache.calcite.runtime.CalciteException;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalLiteral;
@@ -129,5 +134,32 @@ public final class TieringPlanner {
   /** A comparable age: a month counts 30 days. */
   private static double age(TieringDefinition.Step step) {
     return step.afterMonths() * 30.0 * MICROS_PER_DAY + step.afterMicros();
+  }
+
+  /**
+   * Gives a table the TIERING clause and the tier policies that its parents have and it lacks.
+   *
+   * @return the creation of the policies
+   */
+  public static List<CatalogChange> inherit(
+      TableDraft draft, List<TableDefinition> parents, Catalog catalog) {
+    List<CatalogChange> changes = new ArrayList<>();
+    TableDefinition table = draft.definition();
+    Set<String> names = new HashSet<>();
+    catalog.tierPolicies().stream()
+        .filter(policy -> policy.tableId() == table.id())
+        .forEach(policy -> names.add(policy.name()));
+    for (TableDefinition parent : parents) {
+      if (draft.tiering == null && parent.tiering() instanceof TieringDefinition tiering) {
+        String column = parent.columns().get(tiering.column()).name();
+        draft.tiering = new TieringDefinition(table.columnOrdinal(column), tiering.steps());
+      }
+      for (TierPolicy policy : catalog.tierPolicies()) {
+        if (policy.tableId() == parent.id() && names.add(policy.name())) {
+          changes.add(new CatalogChange.PutTierPolicy(policy.ofTable(table.id())));
+        }
+      }
+    }
+    return changes;
   }
 }
