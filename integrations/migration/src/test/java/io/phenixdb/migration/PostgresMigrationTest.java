@@ -143,28 +143,6 @@ class PostgresMigrationTest extends LiveSourceSuite {
   }
 
   @Test
-  void vectorsAndTheirIndexesAreMigrated() throws Exception {
-    assumeTrue(server.hasExtension("vector"));
-    Migrator migrator =
-        migrator(
-            "vectors",
-            """
-            CREATE EXTENSION vector;
-            CREATE TABLE doc (id serial PRIMARY KEY, e vector(3), h halfvec(2), s sparsevec(9));
-            INSERT INTO doc (e, h, s) SELECT ARRAY[random(), 1e-7, g * 1e9], ARRAY[random(), g], '{2:0.1}/9' FROM generate_series(1, 99) g;
-            CREATE INDEX near ON doc USING hnsw (e vector_cosine_ops) WITH (m = 8);
-            CREATE INDEX lists ON doc USING ivfflat (h halfvec_l2_ops) WITH (lists = 2)\
-            """);
-    migrator.succeeds("plan", "index (2): doc.lists, doc.near");
-    roundTrip(
-        migrator,
-        "copy",
-        "UPDATE doc SET e = '[0.1,2,3]' WHERE id = 1",
-        "INSERT INTO doc (e) VALUES ('[1,0.3,0]')");
-    assertEquals("[100]", query(migrator.source(), "SELECT id FROM doc WHERE e = '[1,0.3,0]'"));
-  }
-
-  @Test
   void badValuesAreNamed() throws Exception {
     execute(
         server.url("postgres"), "CREATE DATABASE bytes ENCODING 'SQL_ASCII' TEMPLATE template0");

@@ -37,7 +37,10 @@ class PostgresSourceTest extends SourceContract {
   @BeforeAll
   static void start() throws Exception {
     assumeTrue(TestPostgres.isInstalled());
-    server = TestPostgres.start();
+    server =
+        TestPostgres.version18().isPresent()
+            ? TestPostgres.start(TestPostgres.version18().get())
+            : TestPostgres.start();
   }
 
   @AfterAll

@@ -25,10 +25,12 @@ import java.util.stream.Stream;
 public final class TestPostgres implements AutoCloseable {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
+  private final Path bin;
   private final Path directory;
   private final int port;
 
-  private TestPostgres(int port) {
+  private TestPostgres(Path bin, int port) {
+    this.bin = bin;
     this.directory = Programs.TEMPORARY.resolve("phenix-postgres-" + port);
     this.port = port;
   }
@@ -76,12 +78,29 @@ public final class TestPostgres implements AutoCloseable {
 
   /** Starts a server for tests, with logical decoding and without {@code fsync}. */
   public static TestPostgres start() throws IOException, InterruptedException {
-    return start(List.of("--encoding=UTF8", "--locale=C"), "-c wal_level=logical -c fsync=off");
+    return start(defaultBin());
   }
 
-  private static TestPostgres start(List<String> initialization, String settings)
+  /** The programs of PostgreSQL 18 with pgvector, if {@code PHENIX_POSTGRES_18_BIN} names them. */
+  public static Optional<Path> version18() {
+    return Programs.directories("PHENIX_POSTGRES_18_BIN").findFirst();
+  }
+
+  private static Path defaultBin() throws IOException {
+    return program("initdb")
+        .map(Path::getParent)
+        .orElseThrow(() -> new IOException("PostgreSQL is not installed"));
+  }
+
+  /** As {@link #start()}, with the programs of a directory. */
+  public static TestPostgres start(Path bin) throws IOException, InterruptedException {
+    return start(
+        bin, List.of("--encoding=UTF8", "--locale=C"), "-c wal_level=logical -c fsync=off");
+  }
+
+  private static TestPostgres start(Path bin, List<String> initialization, String settings)
       throws IOException, InterruptedException {
-    TestPostgres server = new TestPostgres(Programs.freePort());
+    TestPostgres server = new TestPostgres(bin, Programs.freePort());
     try {
       List<String> arguments = new ArrayList<>(initialization);
       arguments.addAll(List.of("--auth=trust", "--username=postgres", "--no-sync"));
@@ -100,7 +119,7 @@ public final class TestPostgres implements AutoCloseable {
 
   /** Starts a server with PostgreSQL's default settings, for benchmarks. */
   public static TestPostgres startWithDefaults() throws IOException, InterruptedException {
-    return start(List.of(), "");
+    return start(defaultBin(), List.of(), "");
   }
 
   public int port() {
@@ -136,8 +155,8 @@ public final class TestPostgres implements AutoCloseable {
     if (Programs.runAsRoot()) {
       command.addAll(List.of("runuser", "-u", "postgres", "--"));
     }
-    Path program = program(name).orElseThrow(() -> new IOException("PostgreSQL is not installed"));
-    command.addAll(List.of(program.toString(), "-D", directory.toString()));
+
+    command.addAll(List.of(bin.resolve(name).toString(), "-D", directory.toString()));
     command.addAll(arguments);
     Programs.run(command);
   }

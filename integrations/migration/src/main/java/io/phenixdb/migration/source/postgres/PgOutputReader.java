@@ -51,7 +51,7 @@ final class PgOutputReader implements ChangeLog.Reader {
   /**
    * A table or a partition.
    *
-   * @param positions in the table's rows, for each column of a tuple
+   * @param positions in the table's rows, for each column of a tuple; -1 for a generated one
    */
   private record Relation(TableName name, Table table, int[] positions) {}
 
@@ -139,7 +139,8 @@ final class PgOutputReader implements ChangeLog.Reader {
       types.add(message.getLong()); // the type and its modifier
     }
     for (String column : names) {
-      if (!table.columnNames().contains(column)) {
+      if (!table.columnNames().contains(column)
+          && table.declared().stream().noneMatch(known -> known.sourceName().equals(column))) {
         throw MigrationException.altered(name, "column " + column + " was added");
       }
     }
@@ -177,10 +178,13 @@ final class PgOutputReader implements ChangeLog.Reader {
   }
 
   private static Row tuple(Relation relation, ByteBuffer message, BitSet omitted) {
-    @Nullable String[] values = new String[message.getShort()];
+    skip(message, Short.BYTES); // the number of columns
+    @Nullable String[] values = new String[relation.table().columns().size()];
     for (int position : relation.positions()) {
       char kind = (char) message.get();
-      if (kind == 't') {
+      if (position < 0) {
+        skip(message, kind == 't' ? message.getInt() : 0);
+      } else if (kind == 't') {
         values[position] = text(message, message.getInt());
       } else if (kind == 'u') {
         omitted.set(position); // an unchanged TOAST value

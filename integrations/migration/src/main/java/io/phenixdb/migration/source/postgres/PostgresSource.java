@@ -193,7 +193,11 @@ public final class PostgresSource implements Source {
                 AND (relpersistence = 'u' OR NOT pg_has_role(relowner, 'USAGE'))\
               """,
               (Object) relations(tables).toArray(String[]::new));
-      return obstacles.stream().findFirst();
+      return obstacles.isEmpty()
+          ? ReplicaIdentity.of(tables, connection).stream()
+              .flatMap(identity -> identity.obstacle().stream())
+              .findFirst()
+          : Optional.of(obstacles.getFirst());
     }
   }
 

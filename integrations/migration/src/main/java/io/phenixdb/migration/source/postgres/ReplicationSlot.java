@@ -1,14 +1,12 @@
 package io.phenixdb.migration.source.postgres;
 
 import io.phenixdb.migration.model.MigrationException;
-import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.ChangeLog;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.postgresql.PGConnection;
@@ -32,51 +30,42 @@ final class ReplicationSlot implements ChangeLog {
     this.tables = tables;
   }
 
-  /** The relations that hold rows: the name, whether the log identifies their rows, and how. */
-  private List<Row> relations(SqlConnection connection) throws SQLException {
-    String sql =
-        """
-        SELECT format('%s.%I', relnamespace::regnamespace, relname),
-          relreplident = 'f' OR relreplident = 'd' AND ? AND EXISTS (
-            SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate),
-          coalesce((SELECT format('USING INDEX %I', i.relname) FROM pg_index JOIN pg_class i ON i.oid = indexrelid
-              WHERE indrelid = c.oid AND indisreplident),
-            CASE relreplident WHEN 'd' THEN 'DEFAULT' ELSE 'NOTHING' END)
-        FROM pg_class c WHERE relkind = 'r' AND oid = ANY (?::text[]::regclass[])\
-        """;
-    List<Row> relations = new ArrayList<>();
-    for (Table table : tables) {
-      Object names = PostgresSource.relations(List.of(table)).toArray(String[]::new);
-      relations.addAll(connection.rows(sql, table.hasKey(), names));
-    }
-    return relations;
-  }
-
   @Override
   public List<String> undoStatements() throws SQLException {
     try (SqlConnection connection = source.connect()) {
-      return relations(connection).stream()
-          .filter(relation -> !relation.flag(1))
-          .map(row -> "ALTER TABLE IF EXISTS " + row.text(0) + " REPLICA IDENTITY " + row.text(2))
+      return ReplicaIdentity.of(tables, connection).stream()
+          .filter(ReplicaIdentity::mustChange)
+          .map(ReplicaIdentity::undoStatement)
           .toList();
     }
+  }
+
+  private void publish(SqlConnection connection) throws SQLException {
+    connection.execute("DROP PUBLICATION IF EXISTS " + name);
+    List<ReplicaIdentity> identities = ReplicaIdentity.of(tables, connection);
+    // This comes first: PostgreSQL refuses updates of a published table without an identity.
+    for (ReplicaIdentity identity : identities) {
+      if (identity.obstacle().orElse(null) instanceof String obstacle) {
+        throw new MigrationException(obstacle + ". " + MigrationException.START_AGAIN);
+      }
+      if (identity.mustChange()) {
+        connection.execute(identity.changeStatement());
+      }
+    }
+    String published = SqlText.join(identities, identity -> "ONLY " + identity.relation(), ", ");
+    boolean generated = connection.jdbc().getMetaData().getDatabaseMajorVersion() >= 18;
+    connection.execute(
+        "CREATE PUBLICATION "
+            + name
+            + (identities.isEmpty() ? "" : " FOR TABLE " + published)
+            + (generated ? " WITH (publish_generated_columns = stored)" : ""));
   }
 
   @Override
   public long start() throws SQLException {
     stop();
     try (SqlConnection connection = source.connectForLocks()) {
-      List<Row> relations = relations(connection);
-      // This comes first: PostgreSQL refuses updates of a published table without an identity.
-      for (Row relation : relations) {
-        if (!relation.flag(1)) {
-          connection.execute("ALTER TABLE " + relation.text(0) + " REPLICA IDENTITY FULL");
-        }
-      }
-      String published = SqlText.join(relations, relation -> "ONLY " + relation.text(0), ", ");
-      connection.execute("DROP PUBLICATION IF EXISTS " + name);
-      connection.execute(
-          "CREATE PUBLICATION " + name + (relations.isEmpty() ? "" : " FOR TABLE " + published));
+      publish(connection);
       connection.execute("SET lock_timeout = 0");
       String create = "SELECT lsn - '0/0' FROM pg_create_logical_replication_slot(?, 'pgoutput')";
       return connection.row(create, name).number(0);
