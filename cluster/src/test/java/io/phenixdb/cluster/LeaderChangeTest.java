@@ -95,7 +95,6 @@ class LeaderChangeTest {
 
       moveLeader(nodes, (first + 1) % 3);
       assertEquals("57P01", state(writing, "COMMIT"));
-      writing.close();
       for (Session session : ending) {
         assertFalse(session.isOpen());
         assertEquals("57P01", state(session, "DELETE FROM cart"));

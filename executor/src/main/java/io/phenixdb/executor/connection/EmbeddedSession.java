@@ -257,6 +257,10 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     if (token.lapse() instanceof String reason && !closed && !lock.isHeldByCurrentThread()) {
       end(reason);
     }
+    if (leader.hasLostState() && !closed && !lock.isHeldByCurrentThread()) {
+      end(LeaderRequirement.STATE_LOST);
+    }
+    leader.checkState();
     lock.lock();
     try {
       if (closed) {
@@ -264,9 +268,6 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
             SqlState.CONNECTION_DOES_NOT_EXIST, endReason + "; connect again");
       }
       leader.check();
-      if (lock.getHoldCount() == 1) {
-        leader.checkState();
-      }
       options.follow();
       schemas.follow();
       return call.get();
