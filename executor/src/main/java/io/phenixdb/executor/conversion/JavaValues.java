@@ -167,9 +167,11 @@ public final class JavaValues implements ValueConversion {
     if (type.extension() != null && !type.isNumeric()) {
       return text; // no Java object holds all of such a value
     }
-    return type.kind() == TypeKind.DECIMAL
-        ? CastText.parseDecimal(text, type)
-        : ofBoxed(CastText.parse(text, type, datetimes), type);
+    if (type.kind() == TypeKind.DECIMAL) {
+      return fromText(text, DataType.NUMERIC); // The caller finds the type that holds all digits.
+    }
+    Object value = ofBoxed(CastText.parse(text, type, datetimes), type);
+    return value.equals(LocalTime.MAX) ? text : value; // LocalTime ends before 24:00.
   }
 
   @Override

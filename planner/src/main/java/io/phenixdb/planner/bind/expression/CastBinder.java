@@ -211,6 +211,37 @@ final class CastBinder {
     return coercion.cast(value, type, safe, place);
   }
 
+  /**
+   * Binds the elements of an array. Vectors whose dimensions differ or are unknown get a type
+   * without one.
+   */
+  List<RexNode> elements(List<SqlNode> nodes, Scope scope) {
+    List<RexNode> values = binder.bind(nodes, scope);
+    long dimensions =
+        values.stream()
+            .map(Expressions::typeOf)
+            .filter(type -> type.kind() == TypeKind.VECTOR)
+            .map(DataType::precision)
+            .distinct()
+            .count();
+    for (SqlNode node : nodes) {
+      if (dimensions != 1
+          && node instanceof SqlCall cast
+          && cast.getKind() == SqlKind.CAST
+          && cast.operand(1) instanceof SqlDataTypeSpec target
+          && target.getTypeNameSpec() instanceof VectorTypeNameSpec vector) {
+        RelDataType open =
+            type(
+                new VectorTypeNameSpec(
+                    VectorTypeNameSpec.UNSPECIFIED_DIMENSION,
+                    vector.element(),
+                    node.getParserPosition()));
+        return values.stream().map(value -> coercion.cast(value, open, false, node)).toList();
+      }
+    }
+    return values;
+  }
+
   /** A vector keeps its dimension. A parameter stays untyped, for its context to complete. */
   private RexNode openVector(RexNode value, VectorTypeNameSpec name, boolean safe, SqlNode place) {
     if (Untyped.of(value) != null) {

@@ -221,7 +221,7 @@ public final class ExpressionBinder {
     }
     List<RexNode> elements =
         new CommonTypes(coercion)
-            .unify(bind(call.getOperandList(), scope), "ARRAY", call).stream()
+            .unify(casts.elements(call.getOperandList(), scope), "ARRAY", call).stream()
                 .map(coercion::typed)
                 .toList();
     return make.array(elements.getFirst().getType(), elements);
