@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.CoalesceEvaluator;
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.LetEvaluator;
 import io.phenixdb.executor.expression.LogicEvaluator;
 import io.phenixdb.executor.expression.NotEvaluator;
 import io.phenixdb.executor.expression.NullTestEvaluator;
@@ -119,6 +120,8 @@ final class FunctionCompiler {
               (SubqueryEvaluators.Scalar) arguments.get(0),
               arguments.get(1),
               arguments.subList(2, arguments.size()));
+      case ValueFunction.LET -> new LetEvaluator(arguments.get(0), arguments.get(1));
+      case ValueFunction.LET_VALUE -> new LetEvaluator.Value(type);
       case ValueFunction.PART -> new ColumnEvaluator(0, type);
       case ValueFunction.CHECKED_PARTS ->
           new CheckedPartsEvaluator(arguments.get(0), arguments.get(1));

@@ -76,7 +76,9 @@ public final class PlanCompiler implements PlanRunner {
   /** The branches of a UNION ALL may hold hash tables of so many rows at the same time. */
   private static final double SMALL_BUILD_ROWS = 20_000;
 
-  private final ExpressionCompiler expressions = new ExpressionCompiler(this::compile);
+  private final ExpressionCompiler expressions = new ExpressionCompiler(this::subquery);
+
+  private final Map<PhysicalPlan, CompiledPlan> subqueries = new IdentityHashMap<>();
 
   /** The repeated parts of the statement that is compiled; null outside of one. */
   private final @Nullable RepeatedParts repeated;
@@ -103,6 +105,21 @@ public final class PlanCompiler implements PlanRunner {
     return repeated == null
         ? new PlanCompiler(RepeatedParts.of(statement), recentFilters, foreignServers)
         : this;
+  }
+
+  /**
+   * A subquery may stand in several places, such as a filter and its bounds, and runs once for all.
+   */
+  private CompiledPlan subquery(PhysicalPlan plan) {
+    if (repeated == null) {
+      return compile(plan);
+    }
+    CompiledPlan compiled = subqueries.get(plan);
+    if (compiled == null) {
+      compiled = compile(plan);
+      subqueries.put(plan, compiled);
+    }
+    return compiled;
   }
 
   ForeignServers foreignServers() {
@@ -146,7 +163,7 @@ public final class PlanCompiler implements PlanRunner {
 
   private Operator unmeasured(PhysicalPlan plan, ReadColumns read) {
     return switch (plan) {
-      case PhysicalPlan.SegmentScan scan -> scan(scan, scan, expressions);
+      case PhysicalPlan.SegmentScan scan -> scan(scan, scan);
       case PhysicalPlan.IndexScan index -> indexScan(index);
       case PhysicalPlan.KeyLookup lookup ->
           new KeyLookupOperator(
@@ -346,20 +363,19 @@ public final class PlanCompiler implements PlanRunner {
     return measured(project, new ProjectOperator(input, evaluators, cheap));
   }
 
-  private SegmentScanOperator scan(
-      PhysicalPlan.SegmentScan scan, PhysicalPlan counted, ExpressionCompiler compiler) {
+  private SegmentScanOperator scan(PhysicalPlan.SegmentScan scan, PhysicalPlan counted) {
     return new SegmentScanOperator(
-        scan, counted, ranges(scan.ranges(), compiler), compiler.compileOptional(scan.filter()));
+        scan,
+        counted,
+        ranges(scan.ranges(), expressions),
+        expressions.compileOptional(scan.filter()));
   }
 
   private Operator indexScan(PhysicalPlan.IndexScan plan) {
-    // A subquery stands in the filter and in the bounds, and must run once for both.
-    IdentityHashMap<PhysicalPlan, CompiledPlan> subqueries = new IdentityHashMap<>();
-    ExpressionCompiler shared =
-        new ExpressionCompiler(subquery -> subqueries.computeIfAbsent(subquery, this::compile));
+
     PhysicalPlan.SegmentScan scan = plan.order() == null ? plan.scan() : plan.scan().withRowIds();
-    IndexScanOperator rows = new IndexScanOperator(plan, scan(scan, plan, shared), shared::compile);
-    return plan.order() == null ? rows : new OrderedScanOperator(plan, rows, shared::compile);
+    IndexScanOperator rows = new IndexScanOperator(plan, scan(scan, plan), expressions::compile);
+    return plan.order() == null ? rows : new OrderedScanOperator(plan, rows, expressions::compile);
   }
 
   private @Nullable Evaluator radius(@Nullable Expression radius) {

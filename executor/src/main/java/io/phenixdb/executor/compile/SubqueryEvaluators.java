@@ -66,8 +66,8 @@ final class SubqueryEvaluators {
   }
 
   /**
-   * A subquery that runs once for each row, which it reads as a working table. Only modifications
-   * have one, and they evaluate it on one thread.
+   * A subquery that runs once for each row, which it reads as a working table. Each run has a
+   * context of its own, because the subqueries inside it may read that row.
    *
    * @param table gives the name of the working table
    */
@@ -89,8 +89,9 @@ final class SubqueryEvaluators {
         try (MaterializedRows one =
             new MaterializedRows(this, columns.stream().map(Evaluator::type).toList(), execution)) {
           one.add(rows.select(new int[] {row}, 1));
-          execution.setWorkingTable(name, one);
-          values.appendFrom(query.run(execution), 0);
+          ExecutionContext ofRow = execution.withOuterRow(execution.parameters());
+          ofRow.setWorkingTable(name, one);
+          values.appendFrom(query.run(ofRow), 0);
         }
       }
       return values.build();

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.compile;
 
 import io.phenixdb.planner.builtin.SessionFunction;
+import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.ShardGather;
@@ -54,6 +55,7 @@ final class ThreadBound {
       case Expression.NextValue next -> true;
       case Expression.Call call ->
           call.function().hasEffect()
+              || call.function() == ValueFunction.PER_ROW
               || call.function() == SessionFunction.EDGE_PROBABILITY
               || by(call.arguments());
       case Expression.Cast cast -> by(cast.operand());

@@ -42,7 +42,11 @@ public enum ValueFunction implements ScalarFunction {
    */
   PER_ROW(Declaration.operator().seesNulls().varying(Stability.ROW)),
   /** Within {@link #CHECKED_PARTS}: each element of the array, or the row unless it is NULL. */
-  PART(Declaration.operator().seesNulls().varying(Stability.ROW));
+  PART(Declaration.operator().seesNulls().varying(Stability.ROW)),
+  /** Arguments: a value, and an expression that reads it as {@link #LET_VALUE}; the second one. */
+  LET(Declaration.operator().seesNulls().varying(Stability.CALL)),
+  /** The first argument of the innermost {@link #LET}, which is computed once for each row. */
+  LET_VALUE(Declaration.operator().seesNulls().varying(Stability.CALL));
 
   private final Declaration declaration;
 

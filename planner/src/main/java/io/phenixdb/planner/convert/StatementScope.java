@@ -23,6 +23,7 @@ import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.planner.lowering.RelLowering;
+import io.phenixdb.planner.optimize.LazySubqueries;
 import io.phenixdb.planner.optimize.QueryOptimizer;
 import io.phenixdb.planner.optimize.SubqueryParameters;
 import io.phenixdb.planner.physical.ModifyPlan;
@@ -341,11 +342,15 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private PhysicalPlan plan(RelNode rel) {
-    SubqueryParameters subqueries = new SubqueryParameters();
+    return plan(rel, new SubqueryParameters());
+  }
+
+  private PhysicalPlan plan(RelNode rel, SubqueryParameters subqueries) {
     RelNode optimized =
         new QueryOptimizer(context, graphs.rules(context))
             .optimize(
-                withKeptVectors(subqueries.extract(rel), subqueries),
+                withKeptVectors(
+                    subqueries.extract(LazySubqueries.rewritten(rel, subqueries)), subqueries),
                 plan -> pushedDown(plan, subqueries));
     return lowering(subqueries).lower(optimized);
   }
@@ -367,12 +372,15 @@ public final class StatementScope implements QueryPlanning {
         context,
         cluster.getRexBuilder(),
         binder.accuracyPercent(),
-        index -> SubqueryParameters.isSubquery(index) ? subquery(subqueries.get(index)) : null,
+        index ->
+            SubqueryParameters.isSubquery(index)
+                ? subqueries.lowered(index, each -> subquery(each, subqueries))
+                : null,
         this::generated);
   }
 
-  private Expression subquery(RexSubQuery subquery) {
-    PhysicalPlan plan = plan(subquery.rel);
+  private Expression subquery(RexSubQuery subquery, SubqueryParameters subqueries) {
+    PhysicalPlan plan = plan(subquery.rel, subqueries);
     return subquery.getKind() == SqlKind.EXISTS
         ? new Expression.ExistsSubquery(plan)
         : new Expression.ScalarSubquery(plan, TypeMapping.expressionType(subquery.getType()));

@@ -20,6 +20,7 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.DateString;
@@ -38,6 +39,7 @@ public final class ExpressionBuilder extends RexBuilder {
   private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
 
   private final Map<List<Object>, RexNode> opaque = new HashMap<>();
+  private int volatileOperators;
 
   /** A builder over the planner's types. */
   public ExpressionBuilder(PhenixTypeFactory types) {
@@ -65,6 +67,16 @@ public final class ExpressionBuilder extends RexBuilder {
     return opaque.computeIfAbsent(
         List.of(constant, notNull),
         _ -> makeCall(notNull, new ConstantOperator(constant, notNull, opaque.size()), List.of()));
+  }
+
+  /** A call that rules leave as it is; see {@link VolatileOperator}. */
+  public RexNode makeVolatile(RelDataType type, SqlOperator operator, List<RexNode> operands) {
+    return makeCall(type, new VolatileOperator(operator, type, volatileOperators++), operands);
+  }
+
+  /** A value as a volatile call that equals no other. */
+  public RexNode makeVolatile(RexNode value) {
+    return makeVolatile(value.getType(), SqlStdOperatorTable.CAST, List.of(value));
   }
 
   /** A text of a VARCHAR type. */

@@ -11,6 +11,7 @@ import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConstantOperator;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.NextValueOperator;
+import io.phenixdb.planner.function.VolatileOperator;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.error.DatabaseException;
@@ -84,6 +85,8 @@ final class RexLowering {
               operator.constant().value(), TypeMapping.dataType(call.getType()));
       case NextValueOperator operator ->
           new Expression.NextValue(operator.sequenceId(), DataType.BIGINT);
+      case VolatileOperator operator ->
+          lower(rexBuilder.makeCall(call.getType(), operator.hidden(), call.getOperands()));
       default -> standard(call);
     };
   }
@@ -148,7 +151,7 @@ final class RexLowering {
   private Expression chain(ScalarFunction function, RexCall call) {
     List<Expression> operands = operands(call);
     Expression list = equalities(function, operands);
-    return list != null ? list : balanced(function, operands);
+    return list != null && RexUtil.isDeterministic(call) ? list : balanced(function, operands);
   }
 
   /** Long chains become shallow trees, because evaluation and EXPLAIN recurse. */

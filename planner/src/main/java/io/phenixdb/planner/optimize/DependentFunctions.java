@@ -49,7 +49,9 @@ final class DependentFunctions extends RelHomogeneousShuttle {
   @Override
   public RelNode visit(RelNode other) {
     RelNode rel = super.visit(other);
-    return rel instanceof Correlate correlate && !isChain(correlate.getRight())
+    return rel instanceof Correlate correlate
+            && !isChain(correlate.getRight())
+            && !VolatileCalls.areIn(correlate)
         ? correlate.copy(
             correlate.getTraitSet(),
             List.of(correlate.getLeft(), correlate.getRight().accept(new Functions(correlate))))

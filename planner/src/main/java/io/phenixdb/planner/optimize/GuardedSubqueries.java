@@ -11,8 +11,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.core.RepeatUnion;
-import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
@@ -36,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * CASE WHEN c THEN (SELECT e ...) END  =>  CASE WHEN c THEN (SELECT CASE WHEN c THEN e END ...) END
  * </pre>
  *
- * <p>A recursive subquery runs once for each outer row. It gets the condition as a filter, which is
- * evaluated before the subquery starts.
+ * <p>This covers the subqueries that {@link LazySubqueries} leaves to become joins.
  */
 final class GuardedSubqueries extends RelHomogeneousShuttle {
 
@@ -107,7 +104,7 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
       List<RexNode> before = conditions;
       conditions = new ArrayList<>(before);
       for (RexNode condition : more) {
-        if (RexUtil.SubQueryFinder.find(condition) == null) {
+        if (RexUtil.SubQueryFinder.find(condition) == null && RexUtil.isDeterministic(condition)) {
           conditions.add(condition);
         }
       }
@@ -123,11 +120,7 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
         return subquery;
       }
       RexNode guard = RexUtil.composeConjunction(builder, conditions).accept(outerFields(variable));
-      if (subquery.getKind() == SqlKind.SCALAR_QUERY
-          && isRecursive(subquery.rel)
-          && RexUtil.isDeterministic(guard)) {
-        return subquery.clone(LogicalFilter.create(subquery.rel, guard));
-      }
+
       if (subquery.getKind() != SqlKind.SCALAR_QUERY
           || !(subquery.rel instanceof Project project)
           || !(project.getProjects().getFirst() instanceof RexCall value)) {
@@ -143,10 +136,6 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
               List.of(guarded),
               project.getRowType().getFieldNames(),
               project.getVariablesSet()));
-    }
-
-    private static boolean isRecursive(RelNode rel) {
-      return rel instanceof RepeatUnion || rel.getInputs().stream().anyMatch(Guards::isRecursive);
     }
 
     /** The variable by which a subquery reads the outer row, or null. */

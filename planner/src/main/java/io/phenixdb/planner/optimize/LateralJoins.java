@@ -36,7 +36,8 @@ final class LateralJoins extends RelHomogeneousShuttle {
             correlate.getCorrelationId(),
             correlate.getRequiredColumns(),
             correlate.getJoinType());
-    return hasDependentAsofJoin(correlate.getRight())
+    // Decorrelation computes the left side twice, and the right side once for equal values.
+    return hasDependentAsofJoin(correlate.getRight()) || VolatileCalls.areIn(correlate)
         ? prepared
         : TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
   }

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.optimize;
 
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -37,6 +39,27 @@ final class NestedQueries extends RelHomogeneousShuttle {
               }
             });
     return found[0] || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
+  }
+
+  /** Whether a call or a subquery anywhere in a plan passes a test. */
+  static boolean anyCall(RelNode rel, Predicate<RexCall> test) {
+    boolean[] found = {false};
+    var unused =
+        rel.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                found[0] = found[0] || test.test(call);
+                return super.visitCall(call);
+              }
+
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                found[0] = found[0] || test.test(subquery) || anyCall(subquery.rel, test);
+                return super.visitSubQuery(subquery);
+              }
+            });
+    return found[0] || rel.getInputs().stream().anyMatch(input -> anyCall(input, test));
   }
 
   RelNode rewritten(RelNode plan) {

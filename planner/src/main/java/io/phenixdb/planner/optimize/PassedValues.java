@@ -169,12 +169,12 @@ final class PassedValues extends RelHomogeneousShuttle {
     }
   }
 
-  private static CorrelationId variable(RexFieldAccess access) {
+  static CorrelationId variable(RexFieldAccess access) {
     return ((RexCorrelVariable) access.getReferenceExpr()).id;
   }
 
   /** Changes what subqueries, at any depth, read of the rows around them. */
-  private static RexShuttle inSubqueries(Function<RexFieldAccess, RexNode> change) {
+  static RexShuttle inSubqueries(Function<RexFieldAccess, RexNode> change) {
     RexShuttle inside =
         new RexShuttle() {
           @Override

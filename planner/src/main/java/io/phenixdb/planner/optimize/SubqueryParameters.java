@@ -1,11 +1,16 @@
 package io.phenixdb.planner.optimize;
 
+import io.phenixdb.planner.expression.Expression;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -23,15 +28,27 @@ public final class SubqueryParameters {
   private static final int FIRST = 1 << 20;
 
   private final List<RexSubQuery> subqueries = new ArrayList<>();
+  private final Map<Integer, Expression> lowered = new HashMap<>();
 
   /** Whether a parameter stands for a subquery. */
   public static boolean isSubquery(int parameterIndex) {
     return parameterIndex >= FIRST;
   }
 
-  /** The subquery that a parameter stands for. */
-  public RexSubQuery get(int parameterIndex) {
-    return subqueries.get(parameterIndex - FIRST);
+  /** A parameter for an uncorrelated scalar or EXISTS subquery. */
+  RexNode add(RexSubQuery subquery, RelDataType type) {
+    subqueries.add(subquery);
+    return new RexDynamicParam(type, FIRST + subqueries.size() - 1);
+  }
+
+  /** The subquery that a parameter stands for. All uses get one plan, so that it runs once. */
+  public Expression lowered(int parameterIndex, Function<RexSubQuery, Expression> planning) {
+    Expression known = lowered.get(parameterIndex);
+    if (known == null) {
+      known = planning.apply(subqueries.get(parameterIndex - FIRST));
+      lowered.put(parameterIndex, known);
+    }
+    return known;
   }
 
   /** Whether an expression holds a subquery that no parameter can stand for. */
@@ -59,7 +76,7 @@ public final class SubqueryParameters {
     if (!NestedQueries.areIn(plan)) {
       return plan;
     }
-    RexBuilder builder = plan.getCluster().getRexBuilder();
+
     RexShuttle extractor =
         new RexShuttle() {
           @Override
@@ -67,8 +84,7 @@ public final class SubqueryParameters {
             if (!isSingle(subquery)) {
               return subquery.clone(extract(subquery.rel)); // those within it may be
             }
-            subqueries.add(subquery);
-            return builder.makeDynamicParam(subquery.getType(), FIRST + subqueries.size() - 1);
+            return add(subquery, subquery.getType());
           }
         };
     return plan.accept(

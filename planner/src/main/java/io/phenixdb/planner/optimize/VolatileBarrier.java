@@ -29,8 +29,12 @@ public final class VolatileBarrier extends SingleRel implements PhenixRel {
     this.volatileColumns = volatileColumns;
   }
 
-  /** The plan with its barriers. */
-  static RelNode placed(RelNode rel) {
+  /** The plan with its barriers, and with its {@link VolatileCalls} hidden. */
+  static RelNode placed(RelNode original) {
+    return withBarriers(VolatileCalls.hidden(original));
+  }
+
+  private static RelNode withBarriers(RelNode rel) {
     List<RelNode> inputs = rel.getInputs().stream().map(input -> guarded(placed(input))).toList();
     if (rel instanceof Filter filter
         && !RexUtil.isDeterministic(filter.getCondition())

@@ -5,10 +5,12 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.ValueOrder;
 import io.phenixdb.storage.batch.ArrayColumn;
+import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Compares a value with the elements of an array. */
 final class ArrayComparisons {
@@ -25,6 +27,12 @@ final class ArrayComparisons {
     ValueOrder order = ValueOrder.of(Objects.requireNonNull(arrays.type().component()));
     IntPredicate holds = operator(args.count() > 2 ? args.string(2, 0) : "=");
     boolean all = args.count() > 2 && args.longAt(3, 0) != 0;
+    if (!all
+        && args.count() > 2
+        && args.string(2, 0).equals("=")
+        && isOneSortedArray(arrays, order)) {
+      return searched(args, arrays, order);
+    }
     return (row, out) -> {
       int array = args.position(0, row);
       boolean unknown = arrays.isNull(array);
@@ -44,6 +52,48 @@ final class ArrayComparisons {
         out.appendNull();
       } else {
         out.appendLong(all ? 1 : 0);
+      }
+    };
+  }
+
+  /** Whether all rows have the same array, which is not empty and ascends with its NULLs last. */
+  private static boolean isOneSortedArray(ArrayColumn arrays, ValueOrder order) {
+    if (arrays.size() != 1 || arrays.isNull(0) || arrays.offsets()[0] == arrays.offsets()[1]) {
+      return false;
+    }
+    ColumnVector elements = arrays.elements();
+    return IntStream.range(arrays.offsets()[0] + 1, arrays.offsets()[1])
+        .allMatch(i ->
+            elements.isNull(i)
+                || (!elements.isNull(i - 1) && order.compare(elements, i - 1, elements, i) <= 0));
+  }
+
+  /** {@code = ANY} by a binary search of such an array. */
+  private static RowFunction searched(Arguments args, ArrayColumn arrays, ValueOrder order) {
+    ColumnVector elements = arrays.elements();
+    return (row, out) -> {
+      int low = arrays.offsets()[0];
+      int high = args.isNull(1, row) ? low : arrays.offsets()[1];
+      while (low < high) {
+        int middle = (low + high) >>> 1;
+        int side =
+            elements.isNull(middle)
+                ? -1
+                : order.compare(args.column(1), args.position(1, row), elements, middle);
+        if (side == 0) {
+          out.appendLong(1);
+          return;
+        }
+        if (side < 0) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
+      }
+      if (args.isNull(1, row) || elements.isNull(arrays.offsets()[1] - 1)) {
+        out.appendNull();
+      } else {
+        out.appendLong(0);
       }
     };
   }

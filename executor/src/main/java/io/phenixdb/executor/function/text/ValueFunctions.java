@@ -37,7 +37,7 @@ public final class ValueFunctions {
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case DOMAIN_VALUE -> DomainValues::of;
       case PARTITION_REMAINDER -> PartitionHash::remainder;
-      case CHECKED_PARTS, PART, PER_ROW ->
+      case CHECKED_PARTS, PART, PER_ROW, LET, LET_VALUE ->
           throw new IllegalArgumentException(function + " has an evaluator of its own");
     };
   }

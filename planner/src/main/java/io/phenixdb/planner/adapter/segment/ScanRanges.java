@@ -105,7 +105,9 @@ final class ScanRanges {
     return node instanceof RexLiteral
         || node instanceof RexDynamicParam
         || ConstantValue.number(node) != null
-        || (SqlTypeUtil.isDatetime(node.getType()) && !RexUtil.containsInputRef(node));
+        || (SqlTypeUtil.isDatetime(node.getType())
+            && !RexUtil.containsInputRef(node)
+            && RexUtil.isDeterministic(node));
   }
 
   private void add(int column, @Nullable Expression lower, @Nullable Expression upper) {

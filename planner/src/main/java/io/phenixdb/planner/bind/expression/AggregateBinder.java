@@ -21,9 +21,12 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -52,6 +55,7 @@ final class AggregateBinder {
   private final Expressions make;
   private final AggregateSyntax syntax;
   private final Scope scope;
+  private final Map<RexNode, RexNode> volatileInputs = new HashMap<>();
   private final @Nullable Function<AggregateUse, RexNode> overWindow;
   private final List<RexNode> arguments;
   private final List<OrderKey> order;
@@ -103,7 +107,39 @@ final class AggregateBinder {
     boolean nested =
         algebra.columnsOf(List.copyOf(owner.level().aggregates().values())).intersects(read);
     (nested ? Clause.AGGREGATE : owner.clause()).requireAggregates(syntax.call());
-    return owner.level().aggregates().computeIfAbsent(use, _ -> algebra.newColumn(use.type()));
+    return owner
+        .level()
+        .aggregates()
+        .computeIfAbsent(withOwnCalls(use, owner), _ -> algebra.newColumn(use.type()));
+  }
+
+  /**
+   * Aggregates share equal arguments, but not volatile ones. A sort key may still repeat an item of
+   * the select list.
+   */
+  private AggregateUse withOwnCalls(AggregateUse use, Scope owner) {
+    if (use.function() == AggregateFunction.GROUPING
+        || (owner.clause() == Clause.ORDER_BY && owner.level().aggregates().containsKey(use))) {
+      return use;
+    }
+    UnaryOperator<RexNode> own =
+        value ->
+            RexUtil.isDeterministic(value)
+                ? value
+                : volatileInputs.computeIfAbsent(
+                    value,
+                    _ ->
+                        owner.level().aggregates().keySet().stream()
+                                .anyMatch(other -> other.inputs().contains(value))
+                            ? make.builder().makeVolatile(value)
+                            : value);
+    return new AggregateUse(
+        use.function(),
+        use.arguments().stream().map(own).toList(),
+        use.distinct(),
+        use.filter() == null ? null : own.apply(use.filter()),
+        use.order().stream().map(key -> key.with(own.apply(key.value()))).toList(),
+        use.type());
   }
 
   RexNode bind() {

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -40,6 +41,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLiteralChainOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.Litmus;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the syntax of an expression into a typed expression. Confined to one statement. */
 public final class ExpressionBinder {
@@ -178,18 +181,57 @@ public final class ExpressionBinder {
   }
 
   private RexNode choice(SqlCase choice, Scope scope) {
+    SqlNode subject = choice.getValueOperand();
+    List<SqlNode> whens =
+        choice.getWhenOperands().stream()
+            .map(when ->
+                subject == null
+                    ? when
+                    : SqlStdOperatorTable.EQUALS.createCall(
+                        when.getParserPosition(), subject, when))
+            .toList();
+    int before = make.volatileCalls();
+    RexNode first = condition(whens.getFirst(), scope, "CASE");
+    if (make.volatileCalls() > before && subjectOf(whens) instanceof SqlCall shared) {
+      RexNode value = bind(shared, scope);
+      return make.once(
+          value.getKind() == SqlKind.SCALAR_QUERY ? make.builder().makeVolatile(value) : value,
+          each ->
+              choice(
+                  choice,
+                  scope,
+                  i ->
+                      comparisons()
+                          .compare(
+                              SqlKind.EQUALS,
+                              each,
+                              bind(((SqlCall) whens.get(i)).<SqlNode>operand(1), scope),
+                              whens.get(i))));
+    }
+    return choice(choice, scope, i -> i == 0 ? first : condition(whens.get(i), scope, "CASE"));
+  }
+
+  /** The operand of a simple CASE, which the parser copies into each condition; else null. */
+  private static @Nullable SqlNode subjectOf(List<SqlNode> whens) {
+    if (whens.size() < 2 || !whens.stream().allMatch(when -> when.getKind() == SqlKind.EQUALS)) {
+      return null;
+    }
+    SqlNode first = ((SqlCall) whens.getFirst()).operand(0);
+    return first.getKind() != SqlKind.ROW
+            && whens.stream()
+                .<SqlNode>map(when -> ((SqlCall) when).operand(0))
+                .allMatch(each ->
+                    each.getParserPosition().equals(first.getParserPosition())
+                        && each.equalsDeep(first, Litmus.IGNORE))
+        ? first
+        : null;
+  }
+
+  private RexNode choice(SqlCase choice, Scope scope, IntFunction<RexNode> condition) {
     List<RexNode> conditions = new ArrayList<>();
     List<RexNode> results = new ArrayList<>();
-    SqlNode subject = choice.getValueOperand();
     for (int i = 0; i < choice.getWhenOperands().size(); i++) {
-      SqlNode when = choice.getWhenOperands().get(i);
-      conditions.add(
-          condition(
-              subject == null
-                  ? when
-                  : SqlStdOperatorTable.EQUALS.createCall(when.getParserPosition(), subject, when),
-              scope,
-              "CASE"));
+      conditions.add(condition.apply(i));
       results.add(bind(choice.getThenOperands().get(i), scope.conditional()));
     }
     SqlNode otherwise = choice.getElseOperand();

@@ -116,6 +116,23 @@ public final class UserFunctions {
         || isComposite(result)) {
       return binder.bind(binder.relations().interpreted().value(function, call), scope);
     }
+    int before = make.volatileCalls();
+    RexNode inlined = inlined(function, result, call, scope);
+    // A subquery that reads no column would run once for all rows.
+    return make.volatileCalls() > before
+            && RexUtil.SubQueryFinder.find(inlined) instanceof RexSubQuery query
+            && !algebra.isCorrelated(query.rel)
+            && isVolatile(function, call, scope)
+        ? binder.bind(binder.relations().interpreted().value(function, call), scope)
+        : inlined;
+  }
+
+  private boolean isVolatile(FunctionDefinition function, SqlCall call, Scope scope) {
+    return function.isVolatile()
+        || !arguments(function, call, scope).stream().allMatch(RexUtil::isDeterministic);
+  }
+
+  private RexNode inlined(FunctionDefinition function, String result, SqlCall call, Scope scope) {
     List<RexNode> arguments = arguments(function, call, scope);
     return inside(
         function,

@@ -5,18 +5,24 @@ import io.phenixdb.planner.bind.scope.BoundQuery;
 import io.phenixdb.planner.bind.scope.Clause;
 import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.value.Expressions;
+import io.phenixdb.planner.builtin.Stability;
 import io.phenixdb.planner.catalog.WorkingTable;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.function.Registry;
 import io.phenixdb.planner.resolve.RelationNames;
+import io.phenixdb.planner.resolve.UserFunctionNames;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.ChangingQueries;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,12 +74,20 @@ final class CommonTables {
   }
 
   /** Whether several references would otherwise see different rows. */
-  private static boolean mustRunOnce(SqlWithItem item, SqlWith with) {
-    return ChangingQueries.isOne(item.query)
+  private boolean mustRunOnce(SqlWithItem item, SqlWith with) {
+    return (ChangingQueries.isOne(item.query)
+            || (!item.recursive.booleanValue() && Calls.anyIn(item.query, this::isVolatile)))
         && RelationNames.in(with).stream()
                 .filter(name -> name.names.equals(item.name.names))
                 .count()
             > 1;
+  }
+
+  private boolean isVolatile(SqlCall call) {
+    return UserFunctionNames.candidates(call, queries.expressions().relations().context()).stream()
+            .anyMatch(FunctionDefinition::isVolatile)
+        || Registry.SCALARS.named(call.getOperator().getName().toUpperCase(Locale.ROOT)).stream()
+            .anyMatch(overload -> !overload.function().isSteadyFor(Stability.ROW));
   }
 
   /** The scope in which the names of a WITH clause are known. */

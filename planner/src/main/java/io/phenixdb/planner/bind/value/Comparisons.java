@@ -14,6 +14,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -108,11 +109,17 @@ public final class Comparisons {
     for (int i = left.size() - 2; i >= 0; i--) {
       RexNode first = Expressions.repeatable(left.get(i), place);
       RexNode second = Expressions.repeatable(right.get(i), place);
+      RexNode rest = result;
+      BinaryOperator<RexNode> decided =
+          (one, other) ->
+              make.or(
+                  List.of(
+                      compare(strict, one, other, place),
+                      make.and(List.of(compare(SqlKind.EQUALS, one, other, place), rest))));
       result =
-          make.or(
-              List.of(
-                  compare(strict, first, second, place),
-                  make.and(List.of(compare(SqlKind.EQUALS, first, second, place), result))));
+          RexUtil.isDeterministic(first)
+              ? make.once(second, value -> decided.apply(first, value))
+              : make.once(first, value -> decided.apply(value, second));
     }
     return result;
   }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.bind.value;
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
 import io.phenixdb.planner.collation.CollationMark;
+import io.phenixdb.planner.builtin.ValueFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.function.BuiltinOperator;
@@ -22,9 +23,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -198,7 +201,27 @@ public final class Expressions {
 
   /** A condition that is never NULL. */
   public RexNode test(SqlOperator operator, RexNode... operands) {
-    return call(operator, type(DataType.BOOLEAN, false), List.of(operands));
+    return call(
+        operator,
+        type(DataType.BOOLEAN, false),
+        Arrays.stream(operands).map(this::nullableIfVolatile).toList());
+  }
+
+  /** Calcite takes a test for NULL of a value that has none for a constant, and drops it. */
+  private RexNode nullableIfVolatile(RexNode value) {
+    RelDataType nullable = type(value.getType(), true);
+    return value.getType().isNullable() || RexUtil.isDeterministic(value)
+        ? value
+        : builder.makeCall(nullable, new ConversionOperator(nullable, false), List.of(value));
+  }
+
+  /** An expression that uses a value several times, but computes it once if it is volatile. */
+  public RexNode once(RexNode value, UnaryOperator<RexNode> uses) {
+    if (RexUtil.isDeterministic(value)) {
+      return uses.apply(value);
+    }
+    RexNode body = uses.apply(call(ValueFunction.LET_VALUE, value.getType(), List.of()));
+    return call(ValueFunction.LET, body.getType(), List.of(value, body));
   }
 
   /** NOT. */
