@@ -89,9 +89,9 @@ public final class FrameService {
         // Release 0cf23f79 and earlier do not send the number of kinds.
         meta.requireConnection(connectionId)
             .knowsKinds(request.remaining() > 0 ? request.getByte() : 0);
-        meta.requireConnection(connectionId)
-            .setSizedIntegers(FrameProtocol.hasSizedIntegers(request));
-        yield ok().putByte(FrameProtocol.SIZED_INTEGERS).toByteArray();
+        boolean sized = FrameProtocol.hasSizedIntegers(request);
+        meta.requireConnection(connectionId).setSizedIntegers(sized);
+        yield (sized ? ok().putByte(FrameProtocol.SIZED_INTEGERS) : ok()).toByteArray();
       }
       case CLOSE -> {
         meta.closeConnection(new ConnectionHandle(connectionId));

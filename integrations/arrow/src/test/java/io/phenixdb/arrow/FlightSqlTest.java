@@ -144,6 +144,22 @@ class FlightSqlTest {
   }
 
   @Test
+  void boundValuesTypeTheResult() throws Exception {
+    try (var least = client.prepare("SELECT least(?, ?) AS n");
+        FlightStream values =
+            client.getStream(
+                client.execute("SELECT 20 AS a, 100 AS b").getEndpoints().getFirst().getTicket())) {
+      assertTrue(values.next());
+      least.setParameters(values.getRoot());
+      FlightInfo info = least.execute();
+      assertEquals(
+          new ArrowType.Int(32, true),
+          info.getSchemaOptional().orElseThrow().findField("n").getType());
+      assertEquals("20", rows(info));
+    }
+  }
+
+  @Test
   void transactionsAndSavepointsRollBack() throws Exception {
     client.executeUpdate("CREATE TABLE account (id INT)");
     FlightSqlClient.Transaction transaction = client.beginTransaction();

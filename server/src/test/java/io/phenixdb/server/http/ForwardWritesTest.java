@@ -156,6 +156,27 @@ class ForwardWritesTest {
   }
 
   @ParameterizedTest
+  @EnumSource(Port.class)
+  void forwardedParametersKeepTheirTypes(Port port) throws SQLException {
+    try (Connection connection = connect(port, "admin")) {
+      run(connection, "CREATE TABLE quota_" + port + " AS SELECT 0 AS n");
+      try (var update =
+          connection.prepareStatement(
+              "UPDATE quota_"
+                  + port
+                  + " SET n = least(?, ?) WHERE n = ANY (ARRAY[?]) RETURNING n")) {
+        update.setInt(1, 20);
+        update.setInt(2, 100);
+        update.setInt(3, 0);
+        try (ResultSet row = update.executeQuery()) {
+          assertTrue(row.next());
+          assertEquals(20, row.getInt(1));
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource
   void settingsAndCursorsFollowTheTransactionOnTheLeader(Port port) throws SQLException {
     String held = " CURSOR WITH HOLD FOR SELECT v FROM t";

@@ -27,7 +27,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.sql.Timestamp;
+import java.util.Calendar;
 import java.util.List;
+import java.util.Locale;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import javax.management.Attribute;
@@ -99,6 +103,22 @@ class RolloutTest {
       assertEquals("new", side(connection));
       connection.commit();
       assertEquals("old", side(connection));
+    }
+  }
+
+  @Test
+  void nestedBuffersAndCalendarsAreCopiedWhenTheyAreBound() throws SQLException {
+    try (Connection connection = databases.connect("readPercent=100");
+        PreparedStatement query =
+            connection.prepareStatement(
+                "SELECT CAST(CAST(? AS TIMESTAMP) AS VARCHAR) FROM side WHERE CAST(? AS VARBINARY ARRAY) = ARRAY[X'01']")) {
+      Calendar calendar = Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"), Locale.ROOT);
+      byte[][] buffers = {{1}};
+      query.setTimestamp(1, new Timestamp(0), calendar);
+      query.setObject(2, buffers);
+      calendar.setTimeZone(TimeZone.getTimeZone("UTC"));
+      buffers[0][0] = 2;
+      assertEquals("1970-01-01 09:00:00", column(query.executeQuery()));
     }
   }
 

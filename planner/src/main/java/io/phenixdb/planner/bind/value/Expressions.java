@@ -2,8 +2,8 @@ package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.planner.builtin.ArrayFunction;
 import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.collation.CollationMark;
 import io.phenixdb.planner.builtin.ValueFunction;
+import io.phenixdb.planner.collation.CollationMark;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.function.BuiltinOperator;
