@@ -1,5 +1,6 @@
 package io.phenixdb.planner.command;
 
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -43,11 +44,34 @@ public record NamedStatement(
               + " values and EXECUTE gives "
               + arguments.size());
     }
+    requireOrder(name, arguments);
     StringBuilder text = new StringBuilder(pieces.getFirst());
     for (int i = 0; i < numbers.size(); i++) {
       text.append(argument(numbers.get(i), arguments)).append(pieces.get(i + 1));
     }
     return text.toString();
+  }
+
+  /** Question marks are numbered by their places, so the text must not reorder them. */
+  private void requireOrder(String name, List<String> arguments) {
+    List<Integer> bound =
+        numbers.stream().filter(number -> hasQuestionMark(arguments.get(number - 1))).toList();
+    if (!bound.equals(bound.stream().sorted().toList())) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "statement \""
+              + name
+              + "\" uses its values in another order, so EXECUTE cannot pass parameters; prepare its text with the driver");
+    }
+  }
+
+  private static boolean hasQuestionMark(String expression) {
+    for (SqlTokens token = new SqlTokens(expression); token.next(); ) {
+      if (token.is('?')) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private String argument(int number, List<String> arguments) {

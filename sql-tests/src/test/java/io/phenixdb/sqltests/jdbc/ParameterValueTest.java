@@ -188,4 +188,15 @@ class ParameterValueTest extends BothUrls {
       }
     }
   }
+
+  @Test
+  void executeKeepsTheTypesAndTheOrderOfItsValues() throws SQLException {
+    try (Connection connection = connect(urls().getFirst())) {
+      run(connection, "PREPARE smaller AS SELECT least($1, $2)");
+      run(connection, "PREPARE reversed AS SELECT $2 - $1");
+      assertEquals(List.of("20"), query(connection, "EXECUTE smaller (?, ?)", 20, 100));
+      assertEquals(List.of("80"), query(connection, "EXECUTE reversed (20, ?)", 100));
+      assertState("0A000", () -> query(connection, "EXECUTE reversed (?, ?)", 20, 100));
+    }
+  }
 }
