@@ -184,7 +184,9 @@ public final class AdditiveColumns {
     SqlNode sum = merge(merging(like(aggregate, "SUM", call.operand(0)), "SUM"));
     SqlNode count = merge(merging(like(aggregate, "COUNT", call.operand(0)), "SUM"));
     DataType type = types.apply(aggregate);
-    SqlNode dividend = type.kind() == TypeKind.DOUBLE ? cast(sum, type) : sum;
+    // The sum of integers would be divided as an integer.
+    SqlNode dividend =
+        type.kind() == TypeKind.DOUBLE || type.equals(DataType.NUMERIC) ? cast(sum, type) : sum;
     return cast(divided(dividend, call("nullif", count, number(0))), type);
   }
 
