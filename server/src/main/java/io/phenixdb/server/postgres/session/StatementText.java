@@ -4,6 +4,7 @@ import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.StatementEnds;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -45,7 +46,20 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
     if (text.indexOf(';') < 0 && (!numbered || text.indexOf('$') < 0) && startsPlainly(text)) {
       return List.of(new StatementText(text, List.of(), 0));
     }
-    return new Cutter(text, numbered).cut();
+    return new Cutter(text, numbered && !definesParameters(text)).cut();
+  }
+
+  /** Whether {@code $1} belongs to the statement or routine that the text defines. */
+  private static boolean definesParameters(String text) {
+    return "SsIiUuDd".indexOf(text.isEmpty() ? ' ' : text.charAt(0)) < 0
+        && new TokenCursor(text)
+                .takeAny(
+                    "PREPARE",
+                    "CREATE FUNCTION",
+                    "CREATE PROCEDURE",
+                    "CREATE OR REPLACE FUNCTION",
+                    "CREATE OR REPLACE PROCEDURE")
+            != null;
   }
 
   private static boolean startsPlainly(String text) {
