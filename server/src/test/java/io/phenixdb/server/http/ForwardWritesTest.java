@@ -204,7 +204,14 @@ class ForwardWritesTest {
       assertEquals("34000", state(connection, "FETCH nested"));
       assertEquals("34000", state(connection, "FETCH undone"));
       assertEquals("a", value(connection, "FETCH kept"));
-      run(connection, "LISTEN jobs", "DISCARD ALL");
+      run(
+          connection,
+          "SET session_replication_role = replica",
+          "SET SESSION AUTHORIZATION ann",
+          "LISTEN jobs");
+      assertEquals("ann ann", value(connection, "SELECT session_user || ' ' || current_user"));
+      run(connection, "DISCARD ALL");
+      assertEquals("admin admin", value(connection, "SELECT session_user || ' ' || current_user"));
       assertEquals("34000", state(connection, "FETCH kept"));
     }
   }
