@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.physical.JoinKind;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.physical.PlanColumn;
@@ -238,17 +239,41 @@ class CalcitePlannerTest {
   }
 
   @Test
-  void inExistsAndNotInPlan() {
+  void inAndExistsLookUpEachKeyOnce() {
     for (String condition :
         List.of(
             "id IN (SELECT citing FROM cites)",
-            "EXISTS (SELECT 1 FROM cites c WHERE c.citing = paper.id)",
-            "NOT EXISTS (SELECT 1 FROM cites c WHERE c.citing = paper.id)",
-            "id NOT IN (SELECT citing FROM cites)",
-            "id IN (1, 2, 3, 4, 5, 6)",
-            "words > ALL (SELECT cited FROM cites)")) {
-      assertNotNull(fixture.query("SELECT id FROM paper WHERE " + condition).plan());
+            "EXISTS (SELECT 1 FROM cites c WHERE c.citing = paper.id)")) {
+      PhysicalPlan.KeyLookupJoin join =
+          only(papersWhere(condition), PhysicalPlan.KeyLookupJoin.class);
+      assertEquals("paper", join.table().name().name(), condition);
+      assertInstanceOf(PhysicalPlan.Aggregate.class, join.input(), condition);
     }
+  }
+
+  @Test
+  void notInAndNotExistsBecomeAntiJoins() {
+    for (String condition :
+        List.of(
+            "id NOT IN (SELECT citing FROM cites)",
+            "NOT EXISTS (SELECT 1 FROM cites c WHERE c.citing = paper.id)")) {
+      assertEquals(
+          JoinKind.ANTI,
+          only(papersWhere(condition), PhysicalPlan.HashJoin.class).kind(),
+          condition);
+    }
+  }
+
+  @Test
+  void aListOfKeysIsLookedUpAndAllIsComparedWithOneAggregate() {
+    PhysicalPlan keys =
+        only(papersWhere("id IN (1, 2, 3, 4, 5, 6)"), PhysicalPlan.KeyLookupJoin.class).input();
+    assertEquals(6, only(keys, PhysicalPlan.Values.class).rows().size());
+    only(papersWhere("words > ALL (SELECT cited FROM cites)"), PhysicalPlan.Aggregate.class);
+  }
+
+  private PhysicalPlan papersWhere(String condition) {
+    return fixture.query("SELECT id FROM paper WHERE " + condition).plan();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.remote;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.phenixdb.sqltests.expression.ExpressionCampaign;
@@ -38,7 +39,7 @@ class PostgresExpressionsTest {
           // A REAL beside an exact number is a DOUBLE. Rounding and NULLIF keep the type.
           "AS real\\).*\\(_?float8\\), not .*\\(_?float4\\)",
           "^(CEIL|FLOOR|ROUND|TRUNC).*(bigint|real)",
-          "^NULLIF",
+          "^NULLIF.*\\((?<own>\\w+)\\), not .*\\((?!\\k<own>\\))\\w+\\)$",
           // A very small power has one more zero, and an interval carries whole days.
           "(^POWER| \\^ ).* gave 0\\.0{16}",
           "'24:00' AS time\\).* gave -?1 day");
@@ -63,8 +64,9 @@ class PostgresExpressionsTest {
           "^(GREATEST|LEAST).*AS ts(vector|query)\\)|AS ts(vector|query)\\) (<|>|(NOT )?BETWEEN)",
           "(<=?|>=?|BETWEEN|AND) CAST\\('[^']*' AS ts(vector|query)\\).* gave [tf] .* not [tf] ",
           " \\|\\| .*\\(tsvector\\), not .*\\(text\\)",
-          // The words of a text, and dates without a year.
-          "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE|TS_LEXIZE)\\(",
+          // The words of a text with signed numbers, exponents, commas, paths or dates, and dates
+          // without a year.
+          "^(TO_TSVECTOR|\\w*TO_TSQUERY|TS_HEADLINE)\\(.*CAST\\('[^']*([-+/]|\\d[e,])\\d[^']*' AS ",
           "^TO_(DATE|TIMESTAMP)\\(.*( not 0001-.* BC|, CAST\\('it''s')",
           // A string beside a date that is no date, and the type of a NULL.
           "^(ARRAY|CASE|COALESCE|GREATEST|LEAST).*'\\{1,2,3}'.* as UNTYPED_.*\\(_?text\\), not",
@@ -74,10 +76,24 @@ class PostgresExpressionsTest {
           "^TO_CHAR\\(CAST\\('[^']*' AS (\\w*int|numeric).*, CAST\\('([^)]*[a-zA-Z1-8][^)]*|[^09]*)' AS ",
           "^TO_CHAR\\(CAST\\('[^']*' AS time\\), CAST\\('[^)]*[a-z][^)]*' AS ",
           // An untyped parameter is a position, and a size is a whole number of bytes.
-          "^SUBSTRING.* as UNTYPED_PARAMETER",
-          "^PG_SIZE_PRETTY.*numeric",
+          "^SUBSTRING.*, CAST\\('-?\\d+' AS .* as UNTYPED_PARAMETER",
+          "^PG_SIZE_PRETTY.*numeric.* not -?\\d+\\.\\d+ bytes",
           // Values of varying length are stored in another form.
-          "^PG_COLUMN_SIZE");
+          "^PG_COLUMN_SIZE(?!.* AS (boolean|\\w*int|integer|real|double precision|date|time|timestamp|timestamptz|uuid)\\).* as (COLUMN|LITERAL|TYPED))");
+
+  /** The share of expressions that must give the same value and type, other than NULL. */
+  private static final double MIN_EQUAL_SHARE = 0.5;
+
+  /** The share of expressions that may differ in a way, with room for other seeds. */
+  private static double maxShare(Difference kind) {
+    return switch (kind) {
+      case INTERNAL_ERROR -> 0;
+      case VALUE -> 0.01;
+      case SPELLING -> 0.007;
+      case TYPE, SQLSTATE -> 0.023;
+      case REFUSED, ACCEPTED -> 0.016;
+    };
+  }
 
   private static Pattern anyOf(String... patterns) {
     return Pattern.compile(String.join("|", patterns));
@@ -88,8 +104,9 @@ class PostgresExpressionsTest {
   }
 
   @Test
-  void noValueDiffersAndNoErrorIsInternal() throws Exception {
+  void mostAnswersAreEqualAndEveryKindOfDifferenceIsBounded() throws Exception {
     long seed = Long.getLong("phenix.test.seed", 39);
+    int count = 5_000 * Integer.getInteger("phenix.test.scale", 1);
     ExpressionCampaign campaign = new ExpressionCampaign(seed);
     try (DatabaseServer postgres = PostgresServer.start();
         DatabaseServer phenix = DatabaseServer.phenixForPostgres()) {
@@ -105,8 +122,7 @@ class PostgresExpressionsTest {
               DriverManager.getConnection(
                   postgres.url().replace("/postgres?", "/expressions?") + texts);
           Connection database = DriverManager.getConnection(phenix.url() + texts)) {
-        campaign.compareWithPostgres(
-            database, reference, 5_000 * Integer.getInteger("phenix.test.scale", 1));
+        campaign.compareWithPostgres(database, reference, count);
       }
     }
     Files.createDirectories(Path.of(REPORT).getParent());
@@ -117,6 +133,18 @@ class PostgresExpressionsTest {
             .toList());
     assertAll(
         "seed " + seed,
+        () ->
+            assertTrue(
+                campaign.equalValues() >= count * MIN_EQUAL_SHARE,
+                campaign.equalValues() + " equal values of " + count),
+        () ->
+            assertAll(
+                Arrays.stream(Difference.values())
+                    .map(kind ->
+                        () ->
+                            assertTrue(
+                                campaign.count(kind) <= count * maxShare(kind),
+                                kind + ": " + campaign.count(kind) + " of " + count))),
         () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
         () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
         () ->

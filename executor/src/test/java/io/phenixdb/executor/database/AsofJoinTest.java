@@ -104,21 +104,33 @@ final class AsofJoinTest {
     }
   }
 
-  /** Trying each candidate would take 2 * 10^10 steps for each of these, and so never end. */
+  /** A sequence counts the pairs that are tried. Trying each candidate would make two million. */
   @Test
   void tolerancesAndBoundsThatNeverHoldDoNotTryEachRow() {
+    run(session, "CREATE SEQUENCE tries");
     run(
         session,
-        "CREATE TABLE s AS SELECT i, TIMESTAMP '2026-01-01 00:00' + i * INTERVAL '1' SECOND AS at"
-            + " FROM GENERATE_SERIES(1, 200000) AS g (i)");
+        "CREATE TABLE s AS SELECT i, TIMESTAMP '2026-01-01 00:00' + i * INTERVAL '1' SECOND AS at FROM GENERATE_SERIES(1, 2000) AS g (i)");
     for (String on :
         List.of(
             "l.at - r.at < INTERVAL '1' SECOND",
             "r.at > l.at - INTERVAL '1' SECOND",
             "r.i + 1000000 < l.i",
-            "l.i < 0")) {
-      String join = "s AS l ASOF JOIN s AS r MATCH_CONDITION l.at > r.at ON " + on;
-      assertEquals(0L, value(session, "SELECT COUNT(*) FROM " + join), on);
+            "l.i + 1 < 0")) {
+      assertEquals(1999, pairsTried(on), on);
     }
+    assertEquals(1999 * 1000, pairsTried("l.i * r.i < 0"), "neither a tolerance nor a bound");
+  }
+
+  private long pairsTried(String on) {
+    long before = (Long) value(session, "SELECT nextval('tries')");
+    assertEquals(
+        0L,
+        value(
+            session,
+            "SELECT COUNT(*) FROM s AS l ASOF JOIN s AS r MATCH_CONDITION l.at > r.at ON nextval('tries') + l.i + r.i > 0 AND "
+                + on),
+        on);
+    return (Long) value(session, "SELECT nextval('tries')") - before - 1;
   }
 }

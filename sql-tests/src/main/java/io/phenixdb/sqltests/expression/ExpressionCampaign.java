@@ -40,6 +40,9 @@ public final class ExpressionCampaign {
   private final Set<String> meaningless = new HashSet<>();
   private final Map<Difference, Map<String, String>> examples = new EnumMap<>(Difference.class);
 
+  private final Map<Difference, Integer> counts = new EnumMap<>(Difference.class);
+  private int equalValues;
+
   /** A campaign whose expressions follow from a seed. */
   public ExpressionCampaign(long seed) {
     this.generator = new ExpressionGenerator(seed);
@@ -51,6 +54,16 @@ public final class ExpressionCampaign {
    */
   public List<String> found(Difference difference) {
     return List.copyOf(examples.getOrDefault(difference, Map.of()).values());
+  }
+
+  /** How many expressions differed in a way. */
+  public int count(Difference difference) {
+    return counts.getOrDefault(difference, 0);
+  }
+
+  /** How many expressions gave the same value of the same type, other than NULL. */
+  public int equalValues() {
+    return equalValues;
   }
 
   /** Compares so many valid expressions over columns with the same over constants. */
@@ -140,11 +153,14 @@ public final class ExpressionCampaign {
     if (difference != null) {
       String example = expression + " as " + form + " gave " + actual + ", not " + expected;
       boolean ofValue = difference == Difference.VALUE;
+      Difference kind =
+          ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference;
+      counts.merge(kind, 1, Integer::sum);
       examples
-          .computeIfAbsent(
-              ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference,
-              _ -> new TreeMap<>())
+          .computeIfAbsent(kind, _ -> new TreeMap<>())
           .putIfAbsent(ofValue ? example : expression.shape(), example);
+    } else if (!actual.failed() && actual.text() != null) {
+      equalValues++;
     }
   }
 
