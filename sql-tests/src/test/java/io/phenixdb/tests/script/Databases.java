@@ -26,6 +26,8 @@ final class Databases implements AutoCloseable {
   enum Way {
     EMBEDDED,
     REMOTE,
+    /** The PostgreSQL port, through pgjdbc. */
+    POSTGRES,
     /** Embedded, with every table distributed over four shards. */
     SHARDED,
     /** As SHARDED, on a cluster of three nodes, through the leader of shard 0. */
@@ -51,15 +53,20 @@ final class Databases implements AutoCloseable {
                 server.jdbcUrl())
             .withShards("ALTER DATABASE SET shard_balancing = off");
       }
-      case REMOTE -> {
+      case REMOTE, POSTGRES -> {
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
-        PhenixServer server = PhenixServer.start(database, ServerOptions.onLoopback(0));
+        ServerOptions options = ServerOptions.onLoopback(0);
+        PhenixServer server =
+            PhenixServer.start(
+                database, way == Way.POSTGRES ? options.withPostgresPort(0) : options);
         yield new Databases(
             () -> {
               server.close();
               database.close();
             },
-            server.jdbcUrl());
+            way == Way.POSTGRES
+                ? "jdbc:postgresql://127.0.0.1:" + server.postgresPort() + "/memory?user=tester"
+                : server.jdbcUrl());
       }
     };
   }

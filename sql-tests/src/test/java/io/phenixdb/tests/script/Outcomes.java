@@ -23,13 +23,22 @@ final class Outcomes {
    */
   record Outcome(String state, String message, long count, String columns, List<String> rows) {}
 
+  /** Reads a value as a text, or null. */
+  interface ValueReader {
+    String read(ResultSet rows, int column) throws SQLException;
+  }
+
   static Outcome run(Connection connection, String sql) throws SQLException {
+    return run(connection, sql, ResultSet::getString);
+  }
+
+  static Outcome run(Connection connection, String sql, ValueReader reader) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       if (!statement.execute(sql)) {
         return new Outcome("", "", statement.getUpdateCount(), "", List.of());
       }
       try (ResultSet rows = statement.getResultSet()) {
-        return new Outcome("", "", -1, names(rows.getMetaData()), texts(rows));
+        return new Outcome("", "", -1, names(rows.getMetaData()), texts(rows, reader));
       }
     } catch (SQLException e) {
       return new Outcome(e.getSQLState(), e.getMessage(), -1, "", List.of());
@@ -44,13 +53,13 @@ final class Outcomes {
     return names.toString();
   }
 
-  private static List<String> texts(ResultSet rows) throws SQLException {
+  private static List<String> texts(ResultSet rows, ValueReader reader) throws SQLException {
     int width = rows.getMetaData().getColumnCount();
     List<String> out = new ArrayList<>();
     while (rows.next()) {
       StringBuilder line = new StringBuilder();
       for (int i = 1; i <= width; i++) {
-        String value = rows.getString(i);
+        String value = reader.read(rows, i);
         line.append(i == 1 ? "" : "|").append(value == null ? "NULL" : value.replace("\n", "\\n"));
       }
       out.add(line.toString());

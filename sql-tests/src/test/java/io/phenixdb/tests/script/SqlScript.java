@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A script of statements with what they must do. Immutable.
@@ -27,10 +28,15 @@ import java.util.Set;
  * follows a comment that begins with {@value #UNSHARDED} and gives the reason. As the first line of
  * a script, that comment exempts all of it. A block after {@value #STANDALONE} does not run in a
  * cluster.
+ *
+ * <p>Scripts also run on the PostgreSQL port. Where its dialect gives another result, the block
+ * ends with a line of {@value #POSTGRES} and the reason, and a second block. That one may leave out
+ * the statement.
  */
 record SqlScript(
     String name, List<Block> blocks, Set<Integer> unshardedLines, Set<Integer> standaloneLines) {
   private static final String UNSHARDED = "# Unsharded:";
+  private static final String POSTGRES = "==== PostgreSQL port:";
   private static final String STANDALONE = "# Standalone:";
 
   SqlScript {
@@ -55,8 +61,15 @@ record SqlScript(
    * @param line where the block begins
    * @param argument the count, SQLSTATE, names or text of the plan, else empty
    * @param rows expected rows as text
+   * @param postgres what replaces it on the PostgreSQL port, or null
    */
-  record Block(int line, Kind kind, String argument, String sql, List<String> rows) {
+  record Block(
+      int line,
+      Kind kind,
+      String argument,
+      String sql,
+      List<String> rows,
+      @Nullable Block postgres) {
     Block {
       rows = List.copyOf(rows);
     }
@@ -71,7 +84,7 @@ record SqlScript(
       }
       boolean ordered = outer.toUpperCase(Locale.ROOT).contains("ORDER BY");
       return kind == Kind.QUERY && !ordered
-          ? new Block(line, Kind.QUERY_SORTED, argument, sql, rows)
+          ? new Block(line, Kind.QUERY_SORTED, argument, sql, rows, postgres)
           : this;
     }
   }
@@ -95,7 +108,7 @@ record SqlScript(
       }
       if (line.isBlank()) {
         if (!lines.isEmpty()) {
-          blocks.add(block(name, start, lines));
+          blocks.add(withVariant(name, start, lines));
           lines.clear();
         }
       } else {
@@ -113,7 +126,27 @@ record SqlScript(
     return !unshardedLines.contains(2);
   }
 
-  private static Block block(String name, int line, List<String> lines) {
+  private static Block withVariant(String name, int line, List<String> lines) {
+    List<String> usual = lines.stream().takeWhile(each -> !each.startsWith(POSTGRES)).toList();
+    if (usual.size() == lines.size()) {
+      return block(name, line, lines, null);
+    }
+    List<String> variant = new ArrayList<>(lines.subList(usual.size() + 1, lines.size()));
+    if (statement(variant).isEmpty()) {
+      variant.addAll(1, statement(usual));
+    }
+    if (lines.get(usual.size()).strip().equals(POSTGRES) || variant.equals(usual)) {
+      throw new IllegalArgumentException(
+          name + ":" + line + ": a variant needs a reason and a difference");
+    }
+    return block(name, line, usual, block(name, line, variant, null));
+  }
+
+  private static List<String> statement(List<String> lines) {
+    return lines.stream().skip(1).takeWhile(each -> !each.equals("----")).toList();
+  }
+
+  private static Block block(String name, int line, List<String> lines, @Nullable Block postgres) {
     String[] head = lines.getFirst().trim().split(" ", 2);
     String argument = head.length > 1 ? head[1] : "";
     Kind kind =
@@ -130,12 +163,13 @@ record SqlScript(
                   name + ":" + line + ": a block begins with '" + lines.getFirst() + "'");
         };
     int rule = lines.indexOf("----");
-    int end = rule < 0 ? lines.size() : rule;
+
     return new Block(
         line,
         kind,
         argument,
-        (kind == Kind.PLAN ? "EXPLAIN " : "") + String.join("\n", lines.subList(1, end)),
-        rule < 0 ? List.of() : lines.subList(rule + 1, lines.size()));
+        (kind == Kind.PLAN ? "EXPLAIN " : "") + String.join("\n", statement(lines)),
+        rule < 0 ? List.of() : lines.subList(rule + 1, lines.size()),
+        postgres);
   }
 }

@@ -24,6 +24,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 
 class SqlScriptTest {
+  private static final Set<String> QUICK_ON_POSTGRES =
+      Set.of(
+          "constraint-kinds.sqltest",
+          "disabled-triggers.sqltest",
+          "schema-usage.sqltest",
+          "vector-filters.sqltest");
 
   @TestFactory
   Stream<DynamicTest> scriptsHaveTheirResultsEmbedded() throws Exception {
@@ -34,6 +40,17 @@ class SqlScriptTest {
   @TestFactory
   Stream<DynamicTest> scriptsHaveTheirResultsRemote() throws Exception {
     return tests(Way.REMOTE);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> someScriptsHaveTheirResultsOnThePostgresPort() throws Exception {
+    return tests(Way.POSTGRES).filter(test -> QUICK_ON_POSTGRES.contains(test.getDisplayName()));
+  }
+
+  @Tag("long")
+  @TestFactory
+  Stream<DynamicTest> scriptsHaveTheirResultsOnThePostgresPort() throws Exception {
+    return tests(Way.POSTGRES);
   }
 
   @Tag("long")
@@ -93,11 +110,17 @@ class SqlScriptTest {
     try (Databases database = Databases.open(way, script.name());
         Connection connection = database.connect()) {
       List<Executable> checks = new ArrayList<>();
-      for (Block block : script.blocks()) {
+      for (Block written : script.blocks()) {
+        Block block =
+            way == Way.POSTGRES ? Objects.requireNonNullElse(written.postgres(), written) : written;
         if (way == Way.CLUSTER && script.standaloneLines().contains(block.line())) {
           continue;
         }
-        Outcome outcome = Outcomes.run(connection, block.sql());
+        Outcome outcome =
+            way == Way.POSTGRES
+                ? PostgresOutcomes.run(connection, block)
+                : Outcomes.run(connection, block.sql());
+
         if (!way.hasShards()) {
           checks.add(() -> check(script, block, outcome));
         } else if (!script.unshardedLines().contains(block.line())) {
