@@ -91,7 +91,9 @@ final class ParameterBinder {
         casts.put(index, type);
       }
     });
-    return withOwnTypes(plan, casts);
+    PreparedPlan typed = withOwnTypes(plan, casts);
+    // The casts may have changed what is inferred for other parameters.
+    return typed.casts().equals(plan.casts()) ? typed : withDeclaredTypes(typed);
   }
 
   /** Clients declare text for strings of any type. Any other declared type replaces text. */

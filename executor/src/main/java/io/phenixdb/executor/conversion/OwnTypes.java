@@ -98,6 +98,11 @@ public final class OwnTypes {
     if (Casts.isText(inferred) || inferred.kind() == TypeKind.NULL) {
       return true;
     }
+    if ((use == ParameterUse.TERM || use == ParameterUse.FACTOR)
+        && Casts.isInteger(own)
+        && (inferred.kind() == TypeKind.DOUBLE || inferred.is(ExtendedKind.NUMERIC))) {
+      return false; // The operator would convert it to that type anyway.
+    }
     if (own.component() != null || own.kind() == TypeKind.VECTOR) {
       // Beside another array or a vector it keeps their type, which their indexes need.
       return inferred.component() != null && Casts.isText(inferred.component());

@@ -14,11 +14,13 @@ public enum ParameterUse {
   /** The type of a result follows from its type: {@code 7 / 2} is not {@code 7 / 2.0}. */
   OPERAND,
 
+  /** An operand of a sum, difference or quotient, whose other operand has a type. */
+  TERM,
   /** An operand of a product, which may need a wider integer type than its factors have. */
   FACTOR;
 
   /** Whether the type of a result follows from the parameter's. */
   public boolean isOperand() {
-    return this == OPERAND || this == FACTOR;
+    return this == OPERAND || this == TERM || this == FACTOR;
   }
 }

@@ -70,6 +70,9 @@ public final class ParameterUses {
       }
       case SqlCall call -> {
         List<SqlNode> operands = call.getOperandList();
+        if (call.isA(SqlKind.BINARY_ARITHMETIC) && operands.size() == 2) {
+          visitUntypedPairs(operands.getFirst(), operands.getLast());
+        }
         for (int i = 0; i < operands.size(); i++) {
           visit(operands.get(i), use(call, i, use));
         }
@@ -81,7 +84,7 @@ public final class ParameterUses {
     }
   }
 
-  /** Where neither side of a comparison has a type, the values decide how they are compared. */
+  /** Where neither side of an operator has a type, the values decide what it does. */
   private void visitUntypedPairs(@Nullable SqlNode left, @Nullable SqlNode right) {
     if (right instanceof SqlNodeList list) {
       list.forEach(element -> visitUntypedPairs(left, element));
@@ -142,8 +145,8 @@ public final class ParameterUses {
       case ARRAY_VALUE_CONSTRUCTOR -> ParameterUse.OPERAND;
       case ORDER_BY, WINDOW, PRECEDING, FOLLOWING -> ParameterUse.ASSIGNED;
       case TIMES -> ParameterUse.FACTOR;
-      case PLUS, MINUS, DIVIDE, MOD, PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES ->
-          ParameterUse.OPERAND;
+      case PLUS, MINUS, DIVIDE, MOD -> ParameterUse.TERM;
+      case PLUS_PREFIX, MINUS_PREFIX, SELECT, VALUES -> ParameterUse.OPERAND;
       case CAST, SAFE_CAST -> ParameterUse.ASSIGNED;
       default -> {
         String name = call.getOperator().getName().toUpperCase(Locale.ROOT);
