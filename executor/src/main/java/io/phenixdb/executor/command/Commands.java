@@ -85,7 +85,7 @@ public final class Commands implements CommandRunner {
       case Command.Commit ignored -> Placement.OUTSIDE;
       case Command.Rollback ignored -> Placement.OUTSIDE;
       case Command.LockTables lock ->
-          lock.strength() == null ? Placement.READING : Placement.WRITING;
+          lock.mode().isIntention() ? Placement.READING : Placement.WRITING;
       case Command.Discard ignored -> Placement.OUTSIDE;
       case Command.Savepoint ignored -> Placement.OUTSIDE;
       case Command.ReleaseSavepoint ignored -> Placement.OUTSIDE;

@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.time.AggregateRefresh;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -334,6 +335,9 @@ final class DefinitionCommands {
   private static void apply(List<CatalogChange> changes, CommandContext context) {
     for (CatalogChange change : changes) {
       context.transaction().change(change);
+    }
+    for (CatalogChange change : changes) {
+      Dependencies.readBy(change, context.planning()).forEach(context.transaction()::dependOn);
     }
     ShardCommands.follow(changes, context);
   }

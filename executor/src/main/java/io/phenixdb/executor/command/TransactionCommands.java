@@ -7,7 +7,6 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
-import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
@@ -50,11 +49,17 @@ final class TransactionCommands {
   }
 
   Outcome lock(Command.LockTables lock, CommandContext context) {
-    requireTransaction("LOCK TABLE", context.session());
-    LockStrength strength = lock.strength();
-    if (strength != null) {
+    if (lock.explicit()) {
+      requireTransaction("LOCK TABLE", context.session());
+    }
+    // A transaction that cannot write has its snapshot, which protects it as an intention lock
+    // would.
+    boolean onlyReads =
+        context.session().readOnly()
+            || !(context.engine().mayWrite() || context.engine().writesOnEveryNode());
+    if (!onlyReads || !lock.mode().isIntention()) {
       for (TableDefinition table : lock.tables()) {
-        context.transaction().lock(table, strength, lock.atOnce());
+        context.transaction().lock(table, lock.mode(), lock.atOnce());
       }
     }
     return Outcome.DONE;

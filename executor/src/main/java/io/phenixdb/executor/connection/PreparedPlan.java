@@ -208,7 +208,9 @@ record PreparedPlan(
                   && explain.statement().statement() instanceof PlannedStatement.Query query
                   && Effects.callsRoutine(query.plan(), FunctionDefinition::isVolatile);
           default ->
-              planned instanceof Command.RunProcedure || planned instanceof Command.SetConstraints;
+              planned instanceof Command.RunProcedure
+                  || planned instanceof Command.SetConstraints
+                  || planned instanceof Command.LockTables;
         };
   }
 

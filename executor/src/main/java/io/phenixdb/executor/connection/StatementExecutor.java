@@ -18,6 +18,7 @@ import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -102,12 +103,16 @@ final class StatementExecutor {
     }
   }
 
-  /** A refresh races with that in the background. */
+  /** Whether it can run again after a lost race. COPY cannot: it has consumed its input. */
   private static boolean races(PreparedPlan plan) {
-    return plan.body() instanceof ModificationBody
-        || (plan.body() instanceof QueryBody query && query.writing())
-        || (plan.body() instanceof CommandBody body
-            && body.command() instanceof Command.RefreshContinuous);
+    return switch (plan.body()) {
+      case ModificationBody _ -> true;
+      case QueryBody query -> query.writing();
+      case ExplainBody _ -> plan.mayWrite();
+      case CommandBody body ->
+          body.command() instanceof Command.LockTables
+              || (plan.writes() && !(body.command() instanceof Command.CopyFrom));
+    };
   }
 
   /** A step of the open transaction. */
@@ -312,16 +317,38 @@ final class StatementExecutor {
               Caller.current(),
               new StatementLockWait(cancellation, turn, session.settings().lockTimeoutMillis()),
               transactions.eachCommits());
-      if (++runs > RUNS_DURING_MOVES || !races(plan)) {
-        pauseMoves(plan, unit);
+      if (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan)) {
+        lockAhead(plan, unit);
       }
     }
     return unit;
   }
 
-  private void pauseMoves(PreparedPlan plan, StatementUnit unit) {
+  private static boolean isCostlyToRepeat(PreparedPlan plan) {
+    return plan.body() instanceof CommandBody body
+        && !(body.command() instanceof Command.RefreshContinuous);
+  }
+
+  /** Locks the table of a COPY, and tells whether that has shown the snapshot to be out of date. */
+  private static boolean lockTarget(PreparedPlan plan, Transaction transaction) {
     try {
-      if (PlacementLocks.take(unit.transaction(), plan.planned())) {
+      if (plan.planned() instanceof Command.CopyFrom copy) {
+        transaction.lock(copy.table(), LockMode.ROW_EXCLUSIVE, false);
+      }
+      return false;
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.SERIALIZATION_FAILURE) {
+        throw failure;
+      }
+      return true;
+    }
+  }
+
+  /** Takes locks before the statement reads anything, so that it need not run again for them. */
+  private void lockAhead(PreparedPlan plan, StatementUnit unit) {
+    try {
+      boolean moved = PlacementLocks.take(unit.transaction(), plan.planned());
+      if (lockTarget(plan, unit.transaction()) || moved) {
         transactions.renewSnapshot(unit.transaction());
       }
     } catch (RuntimeException | Error failure) {

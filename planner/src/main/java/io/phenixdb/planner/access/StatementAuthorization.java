@@ -190,7 +190,7 @@ public final class StatementAuthorization {
           lock.tables()
               .forEach(table ->
                   check.require(
-                      lock.strength() == null ? Privilege.SELECT : Privilege.UPDATE, table));
+                      lock.mode().isIntention() ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
       case Command.CreateToken _, Command.RevokeToken _ -> {} // checked against the session's token
       case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");

@@ -12,7 +12,7 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.IsolationLevel;
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.type.DataType;
@@ -172,10 +172,10 @@ public sealed interface Command extends PlannedStatement {
   /**
    * LOCK TABLE.
    *
-   * @param strength null for a mode that every transaction keeps by itself
    * @param atOnce fails when another transaction has the lock
+   * @param explicit false for a step of another command
    */
-  record LockTables(List<TableDefinition> tables, @Nullable LockStrength strength, boolean atOnce)
+  record LockTables(List<TableDefinition> tables, LockMode mode, boolean atOnce, boolean explicit)
       implements Command {
     public LockTables {
       tables = List.copyOf(tables);

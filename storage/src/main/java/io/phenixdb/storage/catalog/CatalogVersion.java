@@ -393,6 +393,11 @@ public final class CatalogVersion implements Catalog {
     return !learnedFrom.isEmpty();
   }
 
+  /** All ordered indexes. */
+  public SortedMap<QualifiedName, IndexDefinition> indexes() {
+    return indexes;
+  }
+
   /** All vector indexes. */
   public SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes() {
     return vectorIndexes;

@@ -144,6 +144,24 @@ public record ColumnDefinition(
         other);
   }
 
+  /** The column with another comment, or none. */
+  public ColumnDefinition withComment(@Nullable String other) {
+    return new ColumnDefinition(
+        id,
+        name,
+        type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        other,
+        generationSql,
+        domainId,
+        initial,
+        collation,
+        declaredType);
+  }
+
   /** The column with another value in rows that are older. */
   public ColumnDefinition withInitial(@Nullable String value) {
     return new ColumnDefinition(

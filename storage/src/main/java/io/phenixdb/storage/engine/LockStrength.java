@@ -5,5 +5,10 @@ public enum LockStrength {
   /** Others may hold the same lock; nobody may write. */
   SHARED,
   /** Nobody else may lock or write. */
-  EXCLUSIVE
+  EXCLUSIVE;
+
+  /** The mode that has this meaning. */
+  public LockMode mode() {
+    return this == SHARED ? LockMode.SHARE : LockMode.ACCESS_EXCLUSIVE;
+  }
 }

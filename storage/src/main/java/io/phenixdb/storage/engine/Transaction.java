@@ -274,14 +274,26 @@ public interface Transaction extends AutoCloseable {
   @MethodId(1129447559)
   void share(TableDefinition table, long[] rowIds);
 
-  /**
-   * Locks a table in the same way: against writers and, with EXCLUSIVE, against others who lock it,
-   * for whom it waits.
-   *
-   * @param atOnce 55P03 when another open transaction has locked the table against this
-   */
+  /** Locks a table in one of the two modes that the nodes of every release know. */
   @MethodId(-1130122455)
   void lock(TableDefinition table, LockStrength strength, boolean atOnce);
+
+  /**
+   * Locks a table until the transaction ends. A mode that blocks writers raises 40001 if the
+   * snapshot lacks committed rows of the table. The lock is held even then, so a new snapshot is
+   * complete.
+   *
+   * @param atOnce 55P03 instead of waiting
+   */
+  @MethodId(1001)
+  void lock(TableDefinition table, LockMode mode, boolean atOnce);
+
+  /**
+   * Keeps others from changing or dropping a catalog object that a new definition reads. Raises
+   * 40001 if they have done so since the snapshot.
+   */
+  @MethodId(1002)
+  void dependOn(long objectId);
 
   /** Removes every visible row. */
   @MethodId(1568984314)

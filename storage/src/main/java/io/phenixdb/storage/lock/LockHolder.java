@@ -11,6 +11,12 @@ public final class LockHolder implements LockTable.Entry {
   /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
   final List<Claim> claims = new ArrayList<>();
 
+  /** Where its intention locks are noted. Confined to the transaction's thread. */
+  IntentionLocks.@Nullable Stripe stripe;
+
+  /** The tables whose fast path it has closed. Confined to the transaction's thread. */
+  final List<Long> closedTables = new ArrayList<>(0);
+
   /** Whether it has locked unique keys. Confined to the transaction's thread. */
   boolean hasKeys;
 

@@ -1,12 +1,13 @@
 package io.phenixdb.storage.lock;
 
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,11 @@ import org.jspecify.annotations.Nullable;
  * served. Guarded by the mutex of its {@link LockTable}.
  */
 final class LockQueue implements LockTable.Entry {
-  private final Set<LockHolder> holders = new LinkedHashSet<>(2);
+  /** The set of modes of each holder. */
+  private final Map<LockHolder, Integer> holders = new LinkedHashMap<>(2);
+
   private final Deque<Waiter> waiting = new ArrayDeque<>(2);
-  private boolean exclusive;
+
   private Claim claim;
 
   /** The version that {@link #claim} is about to replace, as long as others may still find it. */
@@ -53,36 +56,47 @@ final class LockQueue implements LockTable.Entry {
   }
 
   /** Gives the lock at once if nobody is in the way or in line. */
-  boolean tryGrant(LockHolder holder, LockStrength strength) {
-    boolean inTurn = waiting.isEmpty() || holders.contains(holder);
-    if (inTurn && admits(holder, strength)) {
-      grant(holder, strength);
+  boolean tryGrant(LockHolder holder, LockMode mode) {
+    int wanted = 0;
+    for (Waiter earlier : waiting) {
+      wanted |= earlier.reservedModes();
+    }
+    boolean inTurn = !mode.conflictsWith(wanted) || holders.containsKey(holder);
+    if (inTurn && admits(holder, mode)) {
+      grant(holder, mode);
       return true;
     }
     return false;
   }
 
   /** Whether those who have the lock let a transaction have it too, or have more of it. */
-  private boolean admits(LockHolder holder, LockStrength strength) {
-    boolean alone = holders.isEmpty() || (holders.size() == 1 && holders.contains(holder));
-    return alone || (!exclusive && strength == LockStrength.SHARED);
+  private boolean admits(LockHolder holder, LockMode mode) {
+    return conflicting(holder, mode).isEmpty();
   }
 
-  void grant(LockHolder holder, LockStrength strength) {
-    holders.add(holder);
-    exclusive |= strength == LockStrength.EXCLUSIVE;
+  /** The other holders that a request conflicts with. */
+  List<LockHolder> conflicting(LockHolder holder, LockMode mode) {
+    List<LockHolder> others = new ArrayList<>();
+    holders.forEach((other, modes) -> {
+      if (other != holder && mode.conflictsWith(modes)) {
+        others.add(other);
+      }
+    });
+    return others;
+  }
+
+  void grant(LockHolder holder, LockMode mode) {
+    holders.merge(holder, mode.bit(), (held, more) -> held | more);
     holder.join(this);
   }
 
   /** Puts a transaction into the line; at its head when it has the lock and wants more of it. */
-  Waiter enqueue(LockHolder holder, LockStrength strength) {
-    Waiter waiter = new Waiter(holder, strength, this);
-    if (holders.contains(holder)) {
+  void enqueue(Waiter waiter) {
+    if (holders.containsKey(waiter.holder)) {
       waiting.addFirst(waiter);
     } else {
       waiting.addLast(waiter);
     }
-    return waiter;
   }
 
   void leave(Waiter waiter) {
@@ -91,37 +105,48 @@ final class LockQueue implements LockTable.Entry {
 
   void release(LockHolder holder) {
     holders.remove(holder);
-    exclusive &= !holders.isEmpty();
+    for (Waiter waiter : waiting) {
+      if (waiter.yielding != null) {
+        waiter.yielding.released(holder);
+      }
+    }
   }
 
   /** Gives the lock to those whose turn it is, and returns them. */
   List<Waiter> grantNext() {
     List<Waiter> next = new ArrayList<>();
-    for (Waiter head = waiting.peek();
-        head != null && admits(head.holder, head.strength);
-        head = waiting.peek()) {
-      waiting.remove();
-      grant(head.holder, head.strength);
-      next.add(head);
+    int wanted = 0;
+    Iterator<Waiter> line = waiting.iterator();
+    while (line.hasNext()) {
+      Waiter waiter = line.next();
+      boolean inTurn = !waiter.mode.conflictsWith(wanted) || holders.containsKey(waiter.holder);
+      if (inTurn && admits(waiter.holder, waiter.mode)) {
+        line.remove();
+        grant(waiter.holder, waiter.mode);
+        next.add(waiter);
+      } else {
+        wanted |= waiter.reservedModes();
+      }
     }
     return next;
   }
 
   /**
-   * Who must end before a transaction gets the lock.
-   *
-   * @param waiter its place in the line, or null when it is about to join
+   * Who must end before a waiter gets the lock; it may be about to join. A waiter that will step
+   * aside does not count.
    */
-  List<LockHolder> before(LockHolder holder, @Nullable Waiter waiter) {
-    List<LockHolder> before = new ArrayList<>(holders);
-    if (before.remove(holder)) {
+  List<LockHolder> before(Waiter waiter) {
+    List<LockHolder> before = conflicting(waiter.holder, waiter.mode);
+    if (holders.containsKey(waiter.holder)) {
       return before; // who wants more of what it has is first in line
     }
     for (Waiter earlier : waiting) {
       if (earlier == waiter) {
         break;
       }
-      before.add(earlier.holder);
+      if (earlier.yielding == null && waiter.mode.conflictsWith(earlier.mode.bit())) {
+        before.add(earlier.holder);
+      }
     }
     return before;
   }

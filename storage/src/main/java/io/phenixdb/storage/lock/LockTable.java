@@ -1,6 +1,6 @@
 package io.phenixdb.storage.lock;
 
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -27,6 +29,7 @@ import java.util.function.ToLongFunction;
 public final class LockTable {
   private final ConcurrentHashMap<Claim, Entry> locks = new ConcurrentHashMap<>();
   private final ReentrantLock mutex = new ReentrantLock();
+  private final IntentionLocks intentions = new IntentionLocks();
   private final ManyLocks many = new ManyLocks();
   private final AtomicInteger keyHolders = new AtomicInteger();
 
@@ -41,13 +44,13 @@ public final class LockTable {
    *
    * @return whether the transaction has it now
    */
-  public boolean tryTake(Claim claim, LockHolder holder, LockStrength strength) {
-    if (takeFree(claim, holder, strength)) {
+  public boolean tryTake(Claim claim, LockHolder holder, LockMode mode) {
+    if (takeFree(claim, holder, mode)) {
       return true;
     }
     mutex.lock();
     try {
-      return queue(claim).tryGrant(holder, strength);
+      return queueFor(claim, holder, mode).tryGrant(holder, mode);
     } finally {
       mutex.unlock();
     }
@@ -61,26 +64,40 @@ public final class LockTable {
    * @throws DatabaseException 40001 when others wait for this transaction in turn; what {@code
    *     wait} throws
    */
-  public boolean take(Claim claim, LockHolder holder, LockStrength strength, LockWait wait) {
-    if (takeFree(claim, holder, strength)) {
+  public boolean take(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
+    return take(claim, holder, mode, wait, false);
+  }
+
+  /** The same for a schema change, which lets later requests pass when it has to wait for long. */
+  public boolean takeYielding(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
+    return take(claim, holder, mode, wait, true);
+  }
+
+  private boolean take(
+      Claim claim, LockHolder holder, LockMode mode, LockWait wait, boolean yields) {
+    if (takeFree(claim, holder, mode)) {
       return true;
     }
     Waiter waiter;
     Set<Waiter> victims;
     mutex.lock();
     try {
-      LockQueue queue = queue(claim);
-      if (queue.tryGrant(holder, strength)) {
+      LockQueue queue = queueFor(claim, holder, mode);
+      if (queue.tryGrant(holder, mode)) {
         return true;
       }
-      WaitForGraph.Obstacles obstacles = waits.obstacles(queue, holder);
+      waiter = new Waiter(holder, mode, queue);
+      WaitForGraph.Obstacles obstacles = waits.obstacles(waiter);
       if (obstacles.ownCaller()) {
         holder.goOnWithout(claim);
         return false;
       }
       victims = obstacles.cycles();
       breakCycles(victims, holder);
-      waiter = queue.enqueue(holder, strength);
+      if (yields) {
+        waiter.yielding = new Yielding(millis -> stepAsideAfter(millis, waiter));
+      }
+      queue.enqueue(waiter);
       waits.add(waiter);
     } finally {
       mutex.unlock();
@@ -97,13 +114,32 @@ public final class LockTable {
     return true;
   }
 
+  private void stepAsideAfter(long millis, Waiter waiter) {
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> stepAside(waiter));
+  }
+
+  private void stepAside(Waiter waiter) {
+    List<Waiter> next = List.of();
+    mutex.lock();
+    try {
+      if (waiter.holder.waiting == waiter && waiter.yielding != null) {
+        waiter.yielding.stepAside(waiter.queue.conflicting(waiter.holder, waiter.mode));
+        next = proceed(waiter.queue);
+      }
+    } finally {
+      mutex.unlock();
+    }
+    tell(next);
+  }
+
   /** Takes the exclusive lock of a unique key, waiting in line for those who have it. */
   public void takeKey(Claim key, LockHolder holder, LockWait wait) {
     if (!holder.hasKeys) {
       holder.hasKeys = true;
       keyHolders.incrementAndGet();
     }
-    take(key, holder, LockStrength.EXCLUSIVE, wait);
+    take(key, holder, LockMode.ACCESS_EXCLUSIVE, wait);
   }
 
   /** Whether any transaction has locked keys. */
@@ -122,12 +158,12 @@ public final class LockTable {
       while (next < count) {
         next = takeMany(tableId, rowIds, next, count, holder);
         if (next < count) {
-          take(new Claim(tableId, rowIds[next++]), holder, LockStrength.EXCLUSIVE, wait);
+          take(new Claim(tableId, rowIds[next++]), holder, LockMode.ACCESS_EXCLUSIVE, wait);
         }
       }
     }
     for (; next < count; next++) {
-      take(new Claim(tableId, rowIds[next]), holder, LockStrength.EXCLUSIVE, wait);
+      take(new Claim(tableId, rowIds[next]), holder, LockMode.ACCESS_EXCLUSIVE, wait);
     }
   }
 
@@ -160,8 +196,10 @@ public final class LockTable {
   }
 
   /** Takes an uncontended lock. After false the caller must ask the lock's {@link #queue}. */
-  private boolean takeFree(Claim claim, LockHolder holder, LockStrength strength) {
-    if (strength != LockStrength.EXCLUSIVE) {
+  private boolean takeFree(Claim claim, LockHolder holder, LockMode mode) {
+    if (claim.isTable()) {
+      return mode.isIntention() && intentions.tryTake(claim.tableId(), holder, mode);
+    } else if (mode != LockMode.ACCESS_EXCLUSIVE) {
       return false;
     }
     Entry before = locks.putIfAbsent(claim, holder);
@@ -186,6 +224,18 @@ public final class LockTable {
     }
   }
 
+  /**
+   * The queue of a lock, with all holders that a request can conflict with. The caller has the
+   * mutex.
+   */
+  private LockQueue queueFor(Claim claim, LockHolder holder, LockMode mode) {
+    LockQueue queue = queue(claim);
+    if (claim.isTable() && mode.blocksWriters()) {
+      intentions.close(claim.tableId(), holder, entry -> queue.grant(entry.holder(), entry.mode()));
+    }
+    return queue;
+  }
+
   /** The queue of a lock, made of its single holder if need be. The caller has the mutex. */
   private LockQueue queue(Claim claim) {
     if (locks.get(claim) instanceof LockQueue known) {
@@ -194,9 +244,9 @@ public final class LockTable {
     LockQueue queue = new LockQueue(claim);
     Entry replaced = locks.put(claim, queue);
     if (many.holder(claim.tableId(), claim.rowId()) instanceof LockHolder owner) {
-      queue.grant(owner, LockStrength.EXCLUSIVE);
+      queue.grant(owner, LockMode.ACCESS_EXCLUSIVE);
     } else if (replaced instanceof LockHolder single) {
-      queue.grant(single, LockStrength.EXCLUSIVE);
+      queue.grant(single, LockMode.ACCESS_EXCLUSIVE);
     }
     return queue;
   }
@@ -223,7 +273,7 @@ public final class LockTable {
   private static DatabaseException deadlock() {
     return new DatabaseException(
         SqlState.DEADLOCK_DETECTED,
-        "this transaction and others wait for rows that they have locked from each other; run the transaction again");
+        "this transaction and others wait for each other's locks; run the transaction again");
   }
 
   /** Ends a wait, whether it was successful or given up. */
@@ -272,7 +322,8 @@ public final class LockTable {
     mutex.lock();
     try {
       for (LockQueue queue : holder.queues) {
-        long newer = queue.hasWaiters() ? successors.applyAsLong(queue.claim()) : 0;
+        boolean ofRows = !queue.claim().isTable() && !queue.claim().isOfCatalog();
+        long newer = ofRows && queue.hasWaiters() ? successors.applyAsLong(queue.claim()) : 0;
         if (newer != 0) {
           queue.extendTo(new Claim(queue.claim().tableId(), newer));
           locks.put(queue.claim(), queue);
@@ -309,6 +360,7 @@ public final class LockTable {
       holder.hasKeys = false;
       keyHolders.decrementAndGet();
     }
+    intentions.release(holder); // First: until then, others can add it to a queue.
     boolean contended = false;
     for (Claim claim : holder.claims) {
       contended |= !locks.remove(claim, holder);

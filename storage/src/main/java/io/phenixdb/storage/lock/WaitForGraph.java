@@ -40,10 +40,11 @@ final class WaitForGraph {
   }
 
   /** What is in the way of a transaction that is about to join a queue. */
-  Obstacles obstacles(LockQueue queue, LockHolder holder) {
+  Obstacles obstacles(Waiter joining) {
+    LockHolder holder = joining.holder;
     Set<Waiter> cycles = new HashSet<>();
     Set<LockHolder> seen = new HashSet<>();
-    Deque<LockHolder> ahead = new ArrayDeque<>(queue.before(holder, null));
+    Deque<LockHolder> ahead = new ArrayDeque<>(joining.blockers());
     while (!ahead.isEmpty()) {
       LockHolder blocker = ahead.remove();
       if (blocker.caller().equals(holder.caller())) {

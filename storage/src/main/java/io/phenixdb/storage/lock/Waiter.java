@@ -1,13 +1,14 @@
 package io.phenixdb.storage.lock;
 
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A transaction in line for a lock. */
 final class Waiter {
   final LockHolder holder;
-  final LockStrength strength;
+  final LockMode mode;
   final LockQueue queue;
 
   /** Completes when the lock is the transaction's, or when it is chosen as a victim. */
@@ -16,14 +17,22 @@ final class Waiter {
   /** Whether it must fail to end a deadlock. */
   volatile boolean isVictim;
 
-  Waiter(LockHolder holder, LockStrength strength, LockQueue queue) {
+  /** Null if it keeps its place in the line. */
+  @Nullable Yielding yielding;
+
+  Waiter(LockHolder holder, LockMode mode, LockQueue queue) {
     this.holder = holder;
-    this.strength = strength;
+    this.mode = mode;
     this.queue = queue;
   }
 
   /** Who must end before it gets the lock. */
   List<LockHolder> blockers() {
-    return queue.before(holder, this);
+    return queue.before(this);
+  }
+
+  /** The modes that later requests must not conflict with. */
+  int reservedModes() {
+    return yielding != null && yielding.isAside() ? 0 : mode.bit();
   }
 }

@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
@@ -210,6 +211,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void truncate(TableDefinition table) {
+    lock(table, LockStrength.EXCLUSIVE, false);
     Batches.forEach(
         new ShardedRows(this, 0).reader(table),
         ScanRequest.of(ScanRequest.ROW_ID),
@@ -250,6 +252,24 @@ final class ShardedTransaction implements Transaction {
     IntStream.concat(IntStream.of(0), Arrays.stream(routing.relyingOn(table).shards()))
         .distinct()
         .forEach(shard -> on(shard).lock(table, strength, atOnce));
+  }
+
+  @Override
+  public void lock(TableDefinition table, LockMode mode, boolean atOnce) {
+    if (mode != LockMode.SHARE && mode != LockMode.ACCESS_EXCLUSIVE) {
+      on(0).lock(table, mode, atOnce);
+    }
+    if (mode.blocksWriters()) {
+      lock(
+          table,
+          mode == LockMode.ACCESS_EXCLUSIVE ? LockStrength.EXCLUSIVE : LockStrength.SHARED,
+          atOnce);
+    }
+  }
+
+  @Override
+  public void dependOn(long objectId) {
+    branches.home().dependOn(objectId);
   }
 
   @Override

@@ -142,7 +142,6 @@ final class CommitValidator {
    */
   void validate(EngineTransaction transaction, CommitParty others) {
     WriteSet writes = transaction.writeSet();
-    lockRules.check(transaction);
     CatalogVersion latest = state.published().catalog();
     if (writes.hasCatalogChanges()) {
       checkDefinitions(transaction, latest);
@@ -151,6 +150,7 @@ final class CommitValidator {
       }
       new StaleSpans(transaction).committing(tableId -> contended(tableId, transaction));
     }
+    lockRules.check(transaction);
     transaction
         .reads()
         .forEach((tableId, reads) -> {
@@ -164,7 +164,7 @@ final class CommitValidator {
         continue;
       }
       TableDefinition base = own.base();
-      if (base != null && !base.equals(latest.table(own.tableId()))) {
+      if (base != null && !WriteRules.stillHold(base, latest.table(own.tableId()))) {
         throw conflict("the definition of table " + base.name());
       }
       if (!writes
@@ -268,23 +268,18 @@ final class CommitValidator {
     for (CatalogChange change : writes.catalogChanges()) {
       if (change instanceof CatalogChange.AlterTable alter) {
         TableDefinition base = writes.base().table(alter.table().id());
-        if (base != null
-            && (!base.equals(latest.table(base.id())) || contended(base.id(), transaction))) {
+        if (base != null && !base.equals(latest.table(base.id()))) {
           throw conflict("table " + base.name());
         }
       }
-      if (change instanceof CatalogChange.CreateIndex create
-          && create.index().constraint() != null
-          && contended(create.index().tableId(), transaction)) {
-        throw conflict("the rows of constraint " + create.index().name());
-      }
+
       replayed = replayed.apply(change, 0);
     }
     if (latest != writes.base()) {
       // The private checks were made against an older catalog: new foreign keys may concern us.
       for (TableWriteSet own : writes.tables()) {
         TableDefinition before = writes.base().table(own.tableId());
-        if (before != null && !before.equals(latest.table(own.tableId()))) {
+        if (before != null && !WriteRules.stillHold(before, latest.table(own.tableId()))) {
           throw conflict("table " + before.name());
         }
       }

@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
@@ -64,6 +65,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private final TransactionReaders readers;
   private final Map<Long, TableReads> reads = new HashMap<>();
   private final TransactionLocks locks;
+  private final SchemaLocks schemaLocks = new SchemaLocks(this);
   private final RowChanges changes;
   private final PrivateIndexes privateIndexes;
   private final ReadTraces traces;
@@ -255,6 +257,10 @@ final class EngineTransaction implements Transaction, RowSource {
     return locks;
   }
 
+  SchemaLocks schemaLocks() {
+    return schemaLocks;
+  }
+
   void checkActive() {
     if (ended) {
       throw new DatabaseException(
@@ -332,7 +338,7 @@ final class EngineTransaction implements Transaction, RowSource {
 
   /** Goes on after the snapshot has moved. */
   void continueWith(CatalogVersion newest) {
-    if (!writes.hasCatalogChanges() && newest != writes.catalog()) {
+    if (newest != writes.base()) {
       writes.rebase(newest);
     }
     readers.clear();
@@ -474,6 +480,9 @@ final class EngineTransaction implements Transaction, RowSource {
     if (rowId < 0) {
       return true; // its own
     }
+    if (rowId != PLACEMENT) {
+      schemaLocks.lockForRows(table, strength);
+    }
     Claim claim = new Claim(table.id(), rowId);
     boolean taken = wait ? locks.take(claim, strength) : locks.tryTake(claim, strength);
     // Whoever had the lock before may have changed the row, and gave it back after that.
@@ -493,21 +502,24 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void lock(TableDefinition table, LockStrength strength, boolean atOnce) {
+    lock(table, strength.mode(), atOnce);
+  }
+
+  @Override
+  public void lock(TableDefinition table, LockMode mode, boolean atOnce) {
     checkWritable();
-    Claim claim = Claim.ofTable(table.id());
-    if (!atOnce) {
-      locks.take(claim, strength);
-    } else if (!locks.tryTake(claim, strength)) {
-      throw new DatabaseException(
-          SqlState.LOCK_NOT_AVAILABLE, "another transaction has locked table " + table.name());
-    }
-    locks.unwritten().add(claim, strength);
-    system.sequencer().lockRules().check(this);
+    schemaLocks.lock(table, mode, atOnce);
+  }
+
+  @Override
+  public void dependOn(long objectId) {
+    checkWritable();
+    schemaLocks.lockObject(Claim.ofObject(objectId), LockStrength.SHARED);
   }
 
   @Override
   public void truncate(TableDefinition table) {
-    checkWritable();
+    lock(table, LockMode.ACCESS_EXCLUSIVE, false);
     try (BatchCursor cursor =
         reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
@@ -521,6 +533,9 @@ final class EngineTransaction implements Transaction, RowSource {
     checkWritable();
     CatalogVersion before = writes.catalog();
     CatalogVersion after = before.apply(change, system.nextPrivateVersion());
+    ChangeFootprint footprint = new ChangeFootprint(change, before, after);
+    schemaLocks.lockTables(footprint);
+    footprint.objects().forEach(schemaLocks::lockObject);
     new CatalogChecks(this, system).check(change, before, after);
     if (change instanceof CatalogChange.SetDistribution set) {
       new StaleSpans(this).redistributed(set.distribution().tableId());

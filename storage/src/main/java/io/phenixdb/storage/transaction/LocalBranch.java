@@ -172,7 +172,9 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public void adopt(CatalogChange change, long version) {
-    local.adopt(change, catalog().apply(change, version));
+    CatalogVersion after = catalog().apply(change, version);
+    local.schemaLocks().lockTables(new ChangeFootprint(change, catalog(), after));
+    local.adopt(change, after);
   }
 
   @Override

@@ -34,9 +34,7 @@ final class LockRules {
     long snapshot = transaction.snapshotTimestamp();
     for (LockStrength strength : LockStrength.values()) {
       for (Claim claim : transaction.locks().unwritten().of(strength)) {
-        if (changed(claim, snapshot) || recent.forbid(claim, strength, snapshot)) {
-          throw conflict("changed or locked what it has locked");
-        }
+        requireCurrent(claim, strength, snapshot);
       }
     }
     if (recent.isEmpty()) {
@@ -44,7 +42,9 @@ final class LockRules {
     }
     boolean eachStatementIsNew = transaction.isolation().hasStatementSnapshots();
     for (Claim claim : transaction.locks().untaken()) {
-      if (eachStatementIsNew && recent.forbid(claim, LockStrength.EXCLUSIVE, snapshot)) {
+      if (eachStatementIsNew
+          && !claim.isOfCatalog()
+          && recent.forbid(claim, LockStrength.EXCLUSIVE, snapshot)) {
         throw conflict("locked what it has written");
       }
     }
@@ -53,6 +53,21 @@ final class LockRules {
         throw conflict("locked what it has written");
       }
     }
+  }
+
+  /** Raises 40001 if a snapshot is too old for something that is locked now. */
+  void requireCurrent(Claim claim, LockStrength strength, long snapshot) {
+    if ((!claim.isOfCatalog() && changed(claim, snapshot))
+        || recent.forbid(claim, strength, snapshot)) {
+      throw conflict("changed or locked what it has locked");
+    }
+  }
+
+  /** Whether a commit after a snapshot has locked a table against writers. */
+  boolean wasLocked(long tableId, long snapshot) {
+    return !recent.isEmpty()
+        && (recent.forbid(Claim.ofTable(tableId), LockStrength.EXCLUSIVE, snapshot)
+            || recent.forbid(Claim.ofWriteRules(tableId), LockStrength.EXCLUSIVE, snapshot));
   }
 
   private boolean changed(Claim claim, long snapshot) {
@@ -69,7 +84,7 @@ final class LockRules {
    *     for, which is all that READ COMMITTED asks for
    */
   private boolean wereLocked(TableWriteSet own, long snapshot, boolean rows) {
-    if (recent.forbid(Claim.ofTable(own.tableId()), LockStrength.EXCLUSIVE, snapshot)) {
+    if (wasLocked(own.tableId(), snapshot)) {
       return true;
     }
     if (rows && own.endedCount() > 0) {
@@ -84,7 +99,7 @@ final class LockRules {
     return false;
   }
 
-  private static DatabaseException conflict(String what) {
+  static DatabaseException conflict(String what) {
     return new DatabaseException(
         SqlState.SERIALIZATION_FAILURE,
         "a concurrent transaction has " + what + "; run the transaction again");

@@ -75,6 +75,7 @@ final class RowChanges {
 
   private long[] store(
       TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
+    transaction.schemaLocks().write(table);
     ColumnVector[] columns = RowChecks.check(table, rows);
     keyLocks.take(table, columns, rows.size(), changed);
     int position = writes.position();
@@ -103,6 +104,7 @@ final class RowChanges {
 
   /** Ends row versions that go on in another shard, without history or referential actions. */
   void release(TableDefinition table, long[] rowIds) {
+    transaction.schemaLocks().write(table);
     locks.takeRows(table.id(), rowIds, rowIds.length);
     requireStanding(table, rowIds, rowIds.length);
     writes.end(writes.table(table.id()), rowIds, rowIds.length, false, false);
@@ -128,6 +130,7 @@ final class RowChanges {
   }
 
   void delete(TableDefinition table, long[] rowIds, int count) {
+    transaction.schemaLocks().write(table);
     locks.takeRows(table.id(), rowIds, count);
     requireStanding(table, rowIds, count);
     int position = writes.position();
@@ -164,6 +167,7 @@ final class RowChanges {
     if (rows.size() > rowIds.length) {
       throw new IllegalArgumentException(rows.size() + " new rows for " + rowIds.length);
     }
+    transaction.schemaLocks().write(table);
     locks.takeRows(table.id(), rowIds, rows.size());
     requireStanding(table, rowIds, rows.size());
     RowVersions versions = table.versioning() == null ? null : new RowVersions(transaction, table);

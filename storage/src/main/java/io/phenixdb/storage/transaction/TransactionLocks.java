@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.lock.Claim;
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class TransactionLocks {
   /** The bits of a claim's table id that name the shard, since row ids repeat in each. */
   private static final int SHARD_SHIFT = 48;
+
+  /** Background work tries again later, so that it blocks neither checkpoints nor a shutdown. */
+  private static final LockWait REFUSING =
+      _ -> {
+        throw LockRules.conflict("locked a table or definition that it needs");
+      };
 
   private final LockTable table;
   private final HeldLocks unwritten = new HeldLocks();
@@ -96,7 +103,27 @@ final class TransactionLocks {
 
   /** Waits for a lock; false when the one who has it is driven by the same caller. */
   boolean take(Claim claim, LockStrength strength) {
-    return table.take(translated(claim), holder(), strength, owner.wait);
+    return table.take(translated(claim), holder(), strength.mode(), owner.wait);
+  }
+
+  /**
+   * Locks a table or a catalog object, for all shards of this process.
+   *
+   * @param yields whether later requests may pass while it waits
+   * @throws DatabaseException 40001 instead of a wait that nobody could cancel
+   */
+  void takeWhole(Claim claim, LockMode mode, boolean yields) {
+    LockWait waiting = owner.wait == LockWait.SLEEPING ? REFUSING : owner.wait;
+    if (yields) {
+      table.takeYielding(claim, holder(), mode, waiting);
+    } else {
+      table.take(claim, holder(), mode, waiting);
+    }
+  }
+
+  /** The same if the lock is free. */
+  boolean tryTakeWhole(Claim claim, LockMode mode) {
+    return table.tryTake(claim, holder(), mode);
   }
 
   /**
@@ -114,7 +141,7 @@ final class TransactionLocks {
 
   /** Takes a lock if it is free. */
   boolean tryTake(Claim claim, LockStrength strength) {
-    return table.tryTake(translated(claim), holder(), strength);
+    return table.tryTake(translated(claim), holder(), strength.mode());
   }
 
   /** Rows that were written without their locks. */

@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.state.SequenceState;
 import java.util.ArrayList;
@@ -120,11 +121,36 @@ final class WriteSet {
     return catalogChanges > 0;
   }
 
-  /** Replaces the base by a newer one while nothing was changed. */
+  /**
+   * Replaces the base by a newer one, and applies the transaction's changes to that. Their locks
+   * have kept the objects that they write as they were.
+   *
+   * @throws DatabaseException 40001 if a change no longer applies
+   */
   void rebase(CatalogVersion newer) {
-    assert catalogChanges == 0;
+    // Each shard derives the same new private versions.
+    long shift = (newer.version() - base.version()) << Integer.SIZE;
+    CatalogVersion current = newer;
+    List<Operation.CatalogChanged> replayed = new ArrayList<>(catalogChanges);
+    for (int i = 0; i < catalogChanges; i++) {
+      CatalogChange change = changeAt(i).change();
+      long version = (i + 1 < catalogChanges ? changeAt(i + 1).before() : catalog).version();
+      replayed.add(new Operation.CatalogChanged(current, change));
+      try {
+        current = current.apply(change, version - shift);
+      } catch (DatabaseException e) {
+        throw CommitValidator.conflict("a definition that it relies on (" + e.getMessage() + ")");
+      }
+    }
+    for (int i = 0; i < catalogChanges; i++) {
+      operations.set(catalogPositions[i], replayed.get(i));
+    }
     base = newer;
-    catalog = newer;
+    catalog = current;
+  }
+
+  private Operation.CatalogChanged changeAt(int number) {
+    return (Operation.CatalogChanged) operations.get(catalogPositions[number]);
   }
 
   /** Forgets everything, and goes on from a newer catalog. */

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -51,7 +51,7 @@ class LockTableRaceTest {
   private void assertAllAreLocked() {
     LockHolder rival = new LockHolder("rebalancer");
     for (long row : ROWS) {
-      assertFalse(table.tryTake(new Claim(TABLE, row), rival, LockStrength.EXCLUSIVE));
+      assertFalse(table.tryTake(new Claim(TABLE, row), rival, LockMode.ACCESS_EXCLUSIVE));
     }
     table.release(rival);
   }
@@ -102,16 +102,16 @@ class LockTableRaceTest {
         LongStream.of(ROWS).forEach(row -> own(row, holder));
       }
       case 1 -> {
-        assertTrue(table.take(claim, holder, LockStrength.SHARED, LockWait.SLEEPING));
+        assertTrue(table.take(claim, holder, LockMode.SHARE, LockWait.SLEEPING));
         LockHolder owner = owners.get((int) claim.rowId());
         assertTrue(owner == null || owner == holder, "an exclusive lock is shared");
       }
       case 2, 3 -> {
-        assertTrue(table.take(claim, holder, LockStrength.EXCLUSIVE, LockWait.SLEEPING));
+        assertTrue(table.take(claim, holder, LockMode.ACCESS_EXCLUSIVE, LockWait.SLEEPING));
         own(claim.rowId(), holder);
       }
       default -> {
-        if (table.tryTake(claim, holder, LockStrength.EXCLUSIVE)) {
+        if (table.tryTake(claim, holder, LockMode.ACCESS_EXCLUSIVE)) {
           own(claim.rowId(), holder);
         }
       }

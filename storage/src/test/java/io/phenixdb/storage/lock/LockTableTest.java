@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class LockTableTest {
   private static final Claim ROW = new Claim(7, 1);
   private static final Claim OTHER_ROW = new Claim(7, 2);
-  private static final LockStrength EXCLUSIVE = LockStrength.EXCLUSIVE;
+  private static final LockMode ACCESS_EXCLUSIVE = LockMode.ACCESS_EXCLUSIVE;
 
   private final LockTable table = new LockTable();
   private final List<CompletableFuture<Void>> waits = new ArrayList<>();
@@ -47,7 +47,7 @@ class LockTableTest {
                 granted.join();
               };
           try {
-            taken.complete(table.take(claim, holder, EXCLUSIVE, wait));
+            taken.complete(table.take(claim, holder, ACCESS_EXCLUSIVE, wait));
           } catch (RuntimeException e) {
             taken.completeExceptionally(e);
           } finally {
@@ -67,20 +67,20 @@ class LockTableTest {
   void aLockIsFreeAgainWhenItsTransactionEnds() {
     LockHolder first = transaction("a");
     LockHolder second = transaction("b");
-    assertTrue(table.tryTake(ROW, first, EXCLUSIVE));
-    assertTrue(table.tryTake(ROW, first, EXCLUSIVE));
-    assertFalse(table.tryTake(ROW, second, EXCLUSIVE));
-    assertTrue(table.tryTake(OTHER_ROW, second, EXCLUSIVE));
+    assertTrue(table.tryTake(ROW, first, ACCESS_EXCLUSIVE));
+    assertTrue(table.tryTake(ROW, first, ACCESS_EXCLUSIVE));
+    assertFalse(table.tryTake(ROW, second, ACCESS_EXCLUSIVE));
+    assertTrue(table.tryTake(OTHER_ROW, second, ACCESS_EXCLUSIVE));
     table.release(first);
-    assertTrue(table.tryTake(ROW, second, EXCLUSIVE));
+    assertTrue(table.tryTake(ROW, second, ACCESS_EXCLUSIVE));
     table.release(second);
-    assertTrue(table.tryTake(ROW, first, EXCLUSIVE));
+    assertTrue(table.tryTake(ROW, first, ACCESS_EXCLUSIVE));
   }
 
   @Test
   void thoseWhoWaitAreServedInTheirOrder() {
     LockHolder first = transaction("a");
-    table.tryTake(ROW, first, EXCLUSIVE);
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
     List<LockHolder> line = List.of(transaction("b"), transaction("c"), transaction("d"));
     List<CompletableFuture<Boolean>> taken = new ArrayList<>();
     for (LockHolder next : line) {
@@ -92,7 +92,7 @@ class LockTableTest {
       for (int later = i + 1; later < line.size(); later++) {
         assertFalse(taken.get(later).isDone());
       }
-      assertFalse(table.tryTake(ROW, transaction("late"), EXCLUSIVE));
+      assertFalse(table.tryTake(ROW, transaction("late"), ACCESS_EXCLUSIVE));
       table.release(line.get(i));
     }
   }
@@ -101,8 +101,8 @@ class LockTableTest {
   void whoGivesUpLeavesTheLine() {
     LockHolder first = transaction("a");
     LockHolder second = transaction("b");
-    table.tryTake(ROW, first, EXCLUSIVE);
-    assertThrows(StillWaiting.class, () -> table.take(ROW, second, EXCLUSIVE, this::giveUp));
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    assertThrows(StillWaiting.class, () -> table.take(ROW, second, ACCESS_EXCLUSIVE, this::giveUp));
     CompletableFuture<Boolean> third = waitFor(ROW, transaction("c"));
     table.release(first);
     assertTrue(third.join());
@@ -113,10 +113,10 @@ class LockTableTest {
   void aSharedLockKeepsWritersAwayUntilAllHaveEnded() {
     LockHolder first = transaction("a");
     LockHolder second = transaction("b");
-    assertTrue(table.tryTake(ROW, first, LockStrength.SHARED));
-    assertTrue(table.tryTake(ROW, second, LockStrength.SHARED));
+    assertTrue(table.tryTake(ROW, first, LockMode.SHARE));
+    assertTrue(table.tryTake(ROW, second, LockMode.SHARE));
     CompletableFuture<Boolean> writer = waitFor(ROW, transaction("c"));
-    assertFalse(table.tryTake(ROW, transaction("d"), LockStrength.SHARED), "behind the writer");
+    assertFalse(table.tryTake(ROW, transaction("d"), LockMode.SHARE), "behind the writer");
     table.release(first);
     assertFalse(writer.isDone());
     table.release(second);
@@ -126,9 +126,9 @@ class LockTableTest {
   @Test
   void aReaderWhoWantsToWriteComesBeforeThoseInLine() {
     LockHolder first = transaction("a");
-    table.tryTake(ROW, first, LockStrength.SHARED);
+    table.tryTake(ROW, first, LockMode.SHARE);
     CompletableFuture<Boolean> second = waitFor(ROW, transaction("b"));
-    assertTrue(table.take(ROW, first, EXCLUSIVE, this::giveUp));
+    assertTrue(table.take(ROW, first, ACCESS_EXCLUSIVE, this::giveUp));
     table.release(first);
     assertTrue(second.join());
   }
@@ -137,12 +137,12 @@ class LockTableTest {
   void aCircleIsToldToWhoWouldCloseIt() {
     LockHolder first = transaction("a");
     LockHolder second = transaction("b");
-    table.tryTake(ROW, first, EXCLUSIVE);
-    table.tryTake(OTHER_ROW, second, EXCLUSIVE);
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    table.tryTake(OTHER_ROW, second, ACCESS_EXCLUSIVE);
     CompletableFuture<Boolean> waiting = waitFor(OTHER_ROW, first);
     DatabaseException told =
         assertThrows(
-            DatabaseException.class, () -> table.take(ROW, second, EXCLUSIVE, this::giveUp));
+            DatabaseException.class, () -> table.take(ROW, second, ACCESS_EXCLUSIVE, this::giveUp));
     assertEquals(SqlState.DEADLOCK_DETECTED, told.state());
     table.release(second);
     assertTrue(waiting.join());
@@ -151,13 +151,13 @@ class LockTableTest {
   @Test
   void aCallerNeverWaitsForHimself() {
     LockHolder first = transaction("a");
-    table.tryTake(ROW, first, EXCLUSIVE);
-    assertFalse(table.take(ROW, transaction("a"), EXCLUSIVE, this::giveUp));
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    assertFalse(table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp));
     // Nor for somebody who waits for him.
     LockHolder second = transaction("b");
-    table.tryTake(OTHER_ROW, second, EXCLUSIVE);
+    table.tryTake(OTHER_ROW, second, ACCESS_EXCLUSIVE);
     CompletableFuture<Boolean> waiting = waitFor(ROW, second);
-    assertFalse(table.take(OTHER_ROW, transaction("a"), EXCLUSIVE, this::giveUp));
+    assertFalse(table.take(OTHER_ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp));
     table.release(first);
     assertTrue(waiting.join());
   }
@@ -165,38 +165,38 @@ class LockTableTest {
   @Test
   void whoWaitsForARowWaitsForItsNewVersion() {
     LockHolder writer = transaction("a");
-    table.tryTake(ROW, writer, EXCLUSIVE);
+    table.tryTake(ROW, writer, ACCESS_EXCLUSIVE);
     LockHolder second = transaction("b");
     CompletableFuture<Boolean> waiting = waitFor(ROW, second);
     table.handDown(writer, row -> row.equals(ROW) ? 99 : 0);
     Claim newer = new Claim(ROW.tableId(), 99);
-    assertFalse(table.tryTake(newer, transaction("late"), EXCLUSIVE));
+    assertFalse(table.tryTake(newer, transaction("late"), ACCESS_EXCLUSIVE));
     table.release(writer);
     assertTrue(waiting.join());
-    assertTrue(table.tryTake(newer, second, EXCLUSIVE));
-    assertFalse(table.tryTake(newer, transaction("late"), EXCLUSIVE));
+    assertTrue(table.tryTake(newer, second, ACCESS_EXCLUSIVE));
+    assertFalse(table.tryTake(newer, transaction("late"), ACCESS_EXCLUSIVE));
     table.release(second);
-    assertTrue(table.tryTake(newer, transaction("late"), EXCLUSIVE));
+    assertTrue(table.tryTake(newer, transaction("late"), ACCESS_EXCLUSIVE));
   }
 
   @Test
   void manyRowsOfOneTransactionKeepOthersAwayToo() {
     LockHolder other = transaction("b");
-    table.tryTake(new Claim(7, 5_000), other, EXCLUSIVE);
+    table.tryTake(new Claim(7, 5_000), other, ACCESS_EXCLUSIVE);
     long[] rowIds = LongStream.rangeClosed(1, 10_000).toArray();
     LockHolder writer = transaction("a");
     assertThrows(
         StillWaiting.class, () -> table.takeRows(7, rowIds, rowIds.length, writer, this::giveUp));
     table.release(other);
     table.takeRows(7, rowIds, rowIds.length, writer, this::giveUp);
-    assertFalse(table.tryTake(new Claim(7, 9_999), other, EXCLUSIVE));
-    assertTrue(table.tryTake(new Claim(8, 9_999), other, EXCLUSIVE));
+    assertFalse(table.tryTake(new Claim(7, 9_999), other, ACCESS_EXCLUSIVE));
+    assertTrue(table.tryTake(new Claim(8, 9_999), other, ACCESS_EXCLUSIVE));
     CompletableFuture<Boolean> waiting = waitFor(new Claim(7, 3), other);
     table.takeRows(7, rowIds, rowIds.length, writer, this::giveUp);
     table.release(writer);
     assertTrue(waiting.join());
     table.release(other);
-    assertTrue(table.tryTake(new Claim(7, 9_999), transaction("c"), EXCLUSIVE));
+    assertTrue(table.tryTake(new Claim(7, 9_999), transaction("c"), ACCESS_EXCLUSIVE));
   }
 
   /** Random transactions of several threads: nobody has a lock that somebody else has. */
@@ -212,7 +212,8 @@ class LockTableTest {
     }
     workers.forEach(CompletableFuture::join);
     for (int row = 1; row <= rows; row++) {
-      assertTrue(table.tryTake(new Claim(7, row), transaction("last"), EXCLUSIVE), "row " + row);
+      assertTrue(
+          table.tryTake(new Claim(7, row), transaction("last"), ACCESS_EXCLUSIVE), "row " + row);
     }
   }
 
@@ -227,8 +228,8 @@ class LockTableTest {
           Claim claim = new Claim(7, row);
           boolean mine =
               random.nextInt(4) == 0
-                  ? table.tryTake(claim, holder, EXCLUSIVE)
-                  : table.take(claim, holder, EXCLUSIVE, LockWait.SLEEPING);
+                  ? table.tryTake(claim, holder, ACCESS_EXCLUSIVE)
+                  : table.take(claim, holder, ACCESS_EXCLUSIVE, LockWait.SLEEPING);
           if (mine && !taken.contains(row)) {
             assertTrue(owners.compareAndSet(row, 0, me), "row " + row + " has two owners");
             taken.add(row);
@@ -247,8 +248,8 @@ class LockTableTest {
     LockHolder closer = transaction(closing);
     LockHolder other = transaction(waiting);
     LockHolder bystander = transaction("bystander");
-    table.tryTake(ROW, closer, EXCLUSIVE);
-    table.tryTake(OTHER_ROW, other, EXCLUSIVE);
+    table.tryTake(ROW, closer, ACCESS_EXCLUSIVE);
+    table.tryTake(OTHER_ROW, other, ACCESS_EXCLUSIVE);
     CompletableFuture<Boolean> ahead =
         waitFor(ROW, bystander).whenComplete((_, _) -> table.release(bystander));
     CompletableFuture<Boolean> first = failsThenEnds(ROW, other);

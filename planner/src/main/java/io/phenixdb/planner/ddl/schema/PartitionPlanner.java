@@ -24,6 +24,7 @@ import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,7 @@ public final class PartitionPlanner {
                             : trigger.relationId())));
           }
           return List.of(
+              new Command.LockTables(List.of(other), LockMode.ACCESS_EXCLUSIVE, false, false),
               new Command.ChangeAndFill(
                   List.of(new CatalogChange.AlterTable(with(partition))),
                   List.of(copying(other.name(), table.name())),
@@ -241,6 +243,7 @@ public final class PartitionPlanner {
     indexes.addIndexes(partition);
     List<Command> steps =
         List.of(
+            new Command.LockTables(List.of(table), LockMode.ACCESS_EXCLUSIVE, false, false),
             DdlScope.changed(statement.title(), detached.creation()),
             new Command.ChangeAndFill(
                 List.of(),

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.ddl.scope;
 
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -128,6 +130,36 @@ public final class Dependencies {
   public static java.util.stream.Stream<ForeignKeyDefinition> foreignKeys(
       TableDefinition table, long referencedTableId) {
     return table.foreignKeys().stream().filter(key -> key.referencedTableId() == referencedTableId);
+  }
+
+  /**
+   * The ids of the relations and functions that the view of a change reads; none for other changes.
+   */
+  public static Set<Long> readBy(CatalogChange change, PlanningContext context) {
+    return switch (change) {
+      case CatalogChange.CreateView(ViewDefinition view, boolean _) ->
+          readBy(view.sql(), context.inside(view.name(), view.id()));
+      case CatalogChange.CreateTable(TableDefinition table)
+          when table.query() instanceof String query ->
+          readBy(query, context.inside(table.name(), table.id()));
+      default -> Set.of();
+    };
+  }
+
+  private static Set<Long> readBy(String query, PlanningContext context) {
+    NameQualifier qualifier = new NameQualifier(context);
+    SqlNode unused = qualifier.qualify(StoredSql.statement(query));
+    Set<Long> ids = new TreeSet<>(qualifier.functionIds());
+    for (QualifiedName name : qualifier.found()) {
+      if (context.catalog().table(name) instanceof TableDefinition table) {
+        ids.add(table.id());
+      } else if (context.catalog().view(name) instanceof ViewDefinition view) {
+        ids.add(view.id());
+      } else if (context.catalog().graphs().get(name) instanceof PropertyGraphDefinition graph) {
+        ids.add(graph.id());
+      }
+    }
+    return ids;
   }
 
   /** The simple names in an expression's text. */

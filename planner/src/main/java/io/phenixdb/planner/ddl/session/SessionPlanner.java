@@ -27,7 +27,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.error.SqlState;
@@ -68,18 +68,9 @@ public final class SessionPlanner {
   public static Command lock(LockTables statement, DdlScope scope) {
     return new Command.LockTables(
         statement.tables().stream().map(name -> scope.names().table((SqlIdentifier) name)).toList(),
-        strength(statement.mode()),
-        statement.atOnce());
-  }
-
-  /** Null for modes that conflict with nothing but locks against readers, which nobody has. */
-  private static @Nullable LockStrength strength(LockTables.Mode mode) {
-    return switch (mode) {
-      case ACCESS_SHARE, ROW_SHARE, ROW_EXCLUSIVE -> null;
-      case SHARE -> LockStrength.SHARED;
-      case SHARE_UPDATE_EXCLUSIVE, SHARE_ROW_EXCLUSIVE, EXCLUSIVE, ACCESS_EXCLUSIVE ->
-          LockStrength.EXCLUSIVE;
-    };
+        LockMode.valueOf(statement.mode().name()),
+        statement.atOnce(),
+        true);
   }
 
   /** Plans LISTEN, UNLISTEN and NOTIFY. */

@@ -104,23 +104,6 @@ public final class ColumnChanges {
         column.declaredType());
   }
 
-  static ColumnDefinition commented(ColumnDefinition column, @Nullable String comment) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        column.nullable(),
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        comment,
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
-  }
-
   /** The column as an identity over a sequence. */
   public static ColumnDefinition identified(
       ColumnDefinition column, IdentityKind kind, long sequenceId) {

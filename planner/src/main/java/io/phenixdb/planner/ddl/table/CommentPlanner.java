@@ -174,7 +174,7 @@ public final class CommentPlanner {
     TableDefinition table = scope.names().table(relation);
     int ordinal = CatalogNames.column(table, name.getComponent(parts - 1));
     TableDraft draft = new TableDraft(table);
-    draft.columns.set(ordinal, ColumnChanges.commented(draft.columns.get(ordinal), text));
+    draft.columns.set(ordinal, draft.columns.get(ordinal).withComment(text));
     return new CatalogChange.AlterTable(draft.definition());
   }
 }

@@ -66,7 +66,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   private ColumnDefinition inherited(ColumnDefinition column) {
     ColumnDefinition plain =
         ColumnChanges.numbered(
-            ColumnChanges.commented(ColumnChanges.identified(column, IdentityKind.NONE, 0), null),
+            ColumnChanges.identified(column, IdentityKind.NONE, 0).withComment(null),
             draft.columns.size());
     return column.identity() == IdentityKind.SERIAL
             && scope.catalog().sequence(column.sequenceId()) instanceof SequenceDefinition sequence
