@@ -6,6 +6,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.selectivity.ConstantValue;
+import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ final class ScanRanges {
     if ((lower || upper)
         && left instanceof RexInputRef reference
         && reference.getIndex() < path.table().columns().size()
+        && KeyEncoder.preservesOrder(path.table().columns().get(reference.getIndex()).type())
         && isBound(right)
         && keys.sameLayout(reference.getIndex(), right)) {
       Expression bound = lowering.expression(right);
