@@ -7,6 +7,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.ParameterEvaluator;
 import io.phenixdb.executor.expression.PerValueEvaluator;
 import io.phenixdb.executor.expression.SequenceEvaluator;
+import io.phenixdb.executor.expression.SlicedEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.function.comparison.InListEvaluator;
 import io.phenixdb.executor.operator.CompiledPlan;
@@ -66,6 +67,14 @@ public final class ExpressionCompiler {
    * @param parts compiles its operands
    */
   private Evaluator compile(Expression expression, Function<Expression, Evaluator> parts) {
+    Evaluator whole = evaluator(expression, parts);
+    List<Expression> constants = parametersAreColumns ? List.of() : LongConstants.of(expression);
+    return constants.isEmpty() || whole.constant() || whole.narrows()
+        ? whole
+        : new SlicedEvaluator(whole, all(constants, parts));
+  }
+
+  private Evaluator evaluator(Expression expression, Function<Expression, Evaluator> parts) {
     return switch (expression) {
       case Expression.Column column -> new ColumnEvaluator(column.index(), column.type());
       case Expression.Constant constant -> new ConstantEvaluator(constant.value(), constant.type());

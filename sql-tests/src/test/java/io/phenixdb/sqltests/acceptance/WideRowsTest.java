@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,24 @@ class WideRowsTest {
       assertEquals(1000, number(connection, INTACT + "FROM doc"));
       run(connection, "ALTER TABLE doc SET TIER COLD");
       assertEquals(990, number(connection, INTACT + "FROM doc WHERE id > 10"));
+    }
+  }
+
+  @Test
+  void aLongConstantIsNotCopiedIntoAWholeBatch() throws Exception {
+    try (ServerProcess server = start(HEAP);
+        Connection connection = server.connect()) {
+      run(connection, TABLE, "INSERT INTO doc SELECT i, i FROM generate_series(1, 3000) g(i)");
+      String constant = "'" + "ab".repeat(50_000) + "'";
+      for (String value : List.of("coalesce(body, %s)", "CASE WHEN k > 0 THEN %s END", "%s || k")) {
+        assertEquals(
+            3000,
+            number(
+                connection,
+                "SELECT count(*) FROM doc WHERE "
+                    + value.formatted(constant)
+                    + " > CAST(id AS TEXT)"));
+      }
     }
   }
 
