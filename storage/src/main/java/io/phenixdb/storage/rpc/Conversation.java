@@ -7,8 +7,10 @@ import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.wire.Codec;
 import java.lang.ref.Reference;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -45,6 +47,9 @@ public final class Conversation implements AutoCloseable {
   private static final int RELEASE = 3;
   private static final int STATUS = 4;
 
+  /** A status frame has the sender's revision from this bit on, which revision 0 ignores. */
+  private static final int REVISION_SHIFT = 36;
+
   private final Protocol protocol;
   private final Mailbox mailbox;
   private final ObjectTable objects = new ObjectTable();
@@ -79,7 +84,8 @@ public final class Conversation implements AutoCloseable {
   }
 
   /**
-   * Names a value that precedes each call and reply, so that the other side need not ask for it.
+   * Names a 36-bit value that precedes each call and reply, so that the other side need not ask for
+   * it.
    */
   public void reportStatus(LongSupplier current) {
     status = current;
@@ -87,7 +93,13 @@ public final class Conversation implements AutoCloseable {
 
   /** The status that the other side reported last, or 0. */
   public long peerStatus() {
-    return peerStatus;
+    return peerStatus & ((1L << REVISION_SHIFT) - 1);
+  }
+
+  /** Until the other side has sent a call or reply, it counts as revision 0. */
+  private boolean peerHas(Method method) {
+    return !(method.getAnnotation(Since.class) instanceof Since since)
+        || since.value() <= peerStatus >>> REVISION_SHIFT;
   }
 
   /** Whether calls fail, because it was closed or the connection was lost. */
@@ -145,7 +157,10 @@ public final class Conversation implements AutoCloseable {
               case "equals" -> self == arguments[0];
               case "hashCode" -> System.identityHashCode(self);
               case "toString" -> "remote " + type.getSimpleName();
-              default -> call(self, id, method, arguments == null ? new Object[0] : arguments);
+              default ->
+                  peerHas(method)
+                      ? call(self, id, method, arguments == null ? new Object[0] : arguments)
+                      : InvocationHandler.invokeDefault(self, method, arguments);
             });
   }
 
@@ -230,7 +245,7 @@ public final class Conversation implements AutoCloseable {
   private void queue(int kind, Consumer<ByteWriter> body) {
     ByteWriter frame = new ByteWriter(64);
     frame.putByte(STATUS);
-    frame.putVarLong(status.getAsLong());
+    frame.putVarLong(status.getAsLong() | (long) Since.CURRENT << REVISION_SHIFT);
     frame.putByte(kind);
     body.accept(frame);
     objects.forEachUnused(id -> {

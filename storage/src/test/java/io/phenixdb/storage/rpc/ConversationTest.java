@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.protocol.WireName;
 import io.phenixdb.storage.state.HybridClock;
 import io.phenixdb.storage.state.QuorumWait;
@@ -55,11 +56,33 @@ class ConversationTest {
     @MethodId(4)
     CompletableFuture<Void> checked(long value);
 
+    @MethodId(6)
+    @Since(Since.CURRENT)
+    default long known() {
+      return plusOne(() -> 10);
+    }
+
+    @MethodId(7)
+    @Since(Since.CURRENT + 1)
+    default long unknown() {
+      return plusOne(() -> 20);
+    }
+
     @MethodId(5)
     CompletableFuture<Void> after(CompletableFuture<Void> signal);
   }
 
   private final class Server implements Service, Conversation.Owned {
+    @Override
+    public long known() {
+      return 1;
+    }
+
+    @Override
+    public long unknown() {
+      return 2;
+    }
+
     @Override
     public long plusOne(LongSupplier value) {
       return value.getAsLong() + 1;
@@ -161,6 +184,13 @@ class ConversationTest {
 
   private static SqlState stateOf(Runnable call) {
     return assertThrows(DatabaseException.class, call::run).state();
+  }
+
+  @Test
+  void aMethodThatThePeerLacksRunsItsDefaultBody() {
+    Service service = open();
+    assertEquals(21, service.unknown());
+    assertEquals(1, service.known());
   }
 
   @Test
