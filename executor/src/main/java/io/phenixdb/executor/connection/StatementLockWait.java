@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * time is over, or {@code lock_timeout} has passed. Others write meanwhile. Confined to the
  * session.
  */
-final class StatementLockWait implements LockWait {
+final class StatementLockWait implements LockWait, LockWait.Timed {
   private static final long POLL_MILLIS = 20;
 
   private final Cancellation cancellation;
@@ -36,6 +36,11 @@ final class StatementLockWait implements LockWait {
   @Override
   public void await(CompletableFuture<Void> granted) {
     turn.pauseFor(() -> sleepUntil(granted));
+  }
+
+  @Override
+  public boolean hasTimeout() {
+    return lockTimeoutMillis > 0;
   }
 
   private void sleepUntil(CompletableFuture<Void> granted) {

@@ -16,4 +16,10 @@ public interface LockWait {
    */
   @MethodId(-1035142688)
   void await(CompletableFuture<Void> granted);
+
+  /** A wait that may end by itself, so that a caller can afford to wait for its own transaction. */
+  interface Timed {
+    /** Whether it fails after a time. */
+    boolean hasTimeout();
+  }
 }

@@ -13,6 +13,11 @@ public record Claim(long tableId, long rowId) {
   /** No table has this id. */
   private static final long CATALOG = 0;
 
+  /** Bits that no row id has. They name the further locks of a row. */
+  private static final long KEY_REMOVAL = 1L << 62;
+
+  private static final long KEY_RESERVATION = 1L << 61;
+
   /**
    * A unique key, whoever has it or will have it.
    *
@@ -20,6 +25,21 @@ public record Claim(long tableId, long rowId) {
    */
   public static Claim ofKey(long tableId, long hash) {
     return new Claim(tableId, hash | Long.MIN_VALUE);
+  }
+
+  /** The lock of a transaction that deletes this row or changes its keys. */
+  public Claim keyRemoval() {
+    return new Claim(tableId, rowId | KEY_REMOVAL);
+  }
+
+  /** The lock that FOR UPDATE takes besides that of this row, to keep key sharers away. */
+  public Claim keyReservation() {
+    return new Claim(tableId, rowId | KEY_RESERVATION);
+  }
+
+  /** Whether it is one of the locks of a row. */
+  public boolean isRow() {
+    return rowId > 0 && tableId != CATALOG;
   }
 
   /** The whole of a table. */

@@ -32,6 +32,7 @@ public final class LockHolder implements LockTable.Entry {
   /** Guarded by the table's mutex. */
   boolean lostDeadlock;
 
+  private volatile @Nullable ExplicitLocks explicit;
   private volatile boolean contended;
   private volatile Object caller;
 
@@ -64,6 +65,21 @@ public final class LockHolder implements LockTable.Entry {
    */
   public List<Claim> untaken() {
     return untaken;
+  }
+
+  /** Marks a lock as explicit: not even a transaction of the same caller goes on without it. */
+  public void markExplicit(Claim claim) {
+    ExplicitLocks known = explicit;
+    if (known == null) {
+      known = new ExplicitLocks();
+      explicit = known;
+    }
+    known.add(claim);
+  }
+
+  /** Whether a lock was marked as explicit. */
+  public boolean isExplicit(Claim claim) {
+    return explicit instanceof ExplicitLocks known && known.contains(claim);
   }
 
   void join(LockQueue queue) {

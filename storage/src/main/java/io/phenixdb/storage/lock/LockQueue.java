@@ -75,7 +75,7 @@ final class LockQueue implements LockTable.Entry {
   }
 
   /** The other holders that a request conflicts with. */
-  List<LockHolder> conflicting(LockHolder holder, LockMode mode) {
+  List<LockHolder> conflicting(@Nullable LockHolder holder, LockMode mode) {
     List<LockHolder> others = new ArrayList<>();
     holders.forEach((other, modes) -> {
       if (other != holder && mode.conflictsWith(modes)) {

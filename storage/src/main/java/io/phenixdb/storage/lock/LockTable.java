@@ -14,14 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The locks that open transactions have. Thread-safe.
  *
- * <p>A lock that one transaction alone wants is an entry of a concurrent map, taken and given back
- * without a mutex. It becomes a {@link LockQueue} when somebody else asks for it; all of these are
- * guarded by one mutex, under which it is also found out whether waiting would have an end.
+ * <p>A lock that one transaction alone wants, or that all only share, is an entry of a concurrent
+ * map, taken and given back without a mutex. It becomes a {@link LockQueue} when somebody else asks
+ * for it; all of these are guarded by one mutex, under which it is also found out whether waiting
+ * would have an end.
  *
  * <p>A row in a bitmap of {@link ManyLocks} belongs to the holder of that bitmap. An entry of
  * another holder for it is an attempt that is about to fail.
@@ -36,8 +39,16 @@ public final class LockTable {
   private final WaitForGraph waits = new WaitForGraph();
   private final DeadlockLosses losses = new DeadlockLosses();
 
-  /** Who has a lock: its only holder, or a queue. */
-  sealed interface Entry permits LockHolder, LockQueue {}
+  /** Who has a lock: its only holder, some who share it, or a queue. */
+  sealed interface Entry permits LockHolder, Sharers, LockQueue {}
+
+  /** The ways to ask for a lock. */
+  private enum Request {
+    PLAIN,
+    YIELDING,
+    EXPLICIT,
+    INSTANT
+  }
 
   /**
    * Takes a lock if it is free, without waiting.
@@ -65,17 +76,82 @@ public final class LockTable {
    *     wait} throws
    */
   public boolean take(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
-    return take(claim, holder, mode, wait, false);
+    return take(claim, holder, mode, wait, Request.PLAIN);
   }
 
   /** The same for a schema change, which lets later requests pass when it has to wait for long. */
   public boolean takeYielding(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
-    return take(claim, holder, mode, wait, true);
+    return take(claim, holder, mode, wait, Request.YIELDING);
+  }
+
+  /**
+   * Takes a lock that the transaction must not go on without.
+   *
+   * @throws DatabaseException 55P03 instead of an endless wait for a transaction of the same caller
+   */
+  public void takeExplicit(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
+    take(claim, holder, mode, wait, Request.EXPLICIT);
+  }
+
+  /**
+   * Waits for the exclusive holder of a row or key, and keeps no lock.
+   *
+   * @return false if the caller would wait for itself
+   */
+  public boolean await(Claim claim, LockHolder holder, LockWait wait) {
+    return take(claim, holder, LockMode.SHARE, wait, Request.INSTANT);
+  }
+
+  /** Whether another transaction has a lock of a row or key that conflicts with a mode. */
+  public boolean isTaken(Claim claim, LockHolder holder, LockMode mode) {
+    return anyHolder(claim, mode, other -> other != holder);
+  }
+
+  /** Whether another transaction has locked a row or key explicitly. */
+  public boolean isTakenExplicitly(Claim claim, LockHolder holder) {
+    return anyHolder(
+        claim, LockMode.ACCESS_EXCLUSIVE, other -> other != holder && other.isExplicit(claim));
+  }
+
+  /** Whether a transaction has the lock of a row or key, in any mode. */
+  public boolean holds(Claim claim, LockHolder holder) {
+    return anyHolder(claim, LockMode.ACCESS_EXCLUSIVE, other -> other == holder);
+  }
+
+  /** Tests the holders that a request in some mode conflicts with. */
+  private boolean anyHolder(Claim claim, LockMode mode, Predicate<LockHolder> test) {
+    Entry entry = locks.get(claim);
+    if (!(entry instanceof LockQueue) && !mayBeInBitmap(claim)) {
+      return anyHolder(entry, mode, test);
+    }
+    mutex.lock();
+    try {
+      return many.holder(claim.tableId(), claim.rowId()) instanceof LockHolder owner
+          ? test.test(owner)
+          : anyHolder(locks.get(claim), mode, test);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  private static boolean anyHolder(
+      @Nullable Entry entry, LockMode mode, Predicate<LockHolder> test) {
+    return switch (entry) {
+      case null -> false;
+      case LockHolder single -> test.test(single);
+      case Sharers sharers -> mode.conflictsWith(LockMode.SHARE.bit()) && sharers.anyMatch(test);
+      case LockQueue queue -> queue.conflicting(null, mode).stream().anyMatch(test);
+    };
+  }
+
+  private boolean mayBeInBitmap(Claim claim) {
+    return claim.isRow() && !many.isEmpty();
   }
 
   private boolean take(
-      Claim claim, LockHolder holder, LockMode mode, LockWait wait, boolean yields) {
-    if (takeFree(claim, holder, mode)) {
+      Claim claim, LockHolder holder, LockMode mode, LockWait wait, Request request) {
+    boolean instant = request == Request.INSTANT;
+    if (!instant && takeFree(claim, holder, mode)) {
       return true;
     }
     Waiter waiter;
@@ -83,18 +159,18 @@ public final class LockTable {
     mutex.lock();
     try {
       LockQueue queue = queueFor(claim, holder, mode);
-      if (queue.tryGrant(holder, mode)) {
+      if (instant ? queue.conflicting(holder, mode).isEmpty() : queue.tryGrant(holder, mode)) {
+        forgetIfUnused(queue);
         return true;
       }
       waiter = new Waiter(holder, mode, queue);
       WaitForGraph.Obstacles obstacles = waits.obstacles(waiter);
-      if (obstacles.ownCaller()) {
-        holder.goOnWithout(claim);
+      if (obstacles.ownCaller() && !waitsForOwnCaller(claim, waiter, wait, request)) {
         return false;
       }
       victims = obstacles.cycles();
       breakCycles(victims, holder);
-      if (yields) {
+      if (request == Request.YIELDING) {
         waiter.yielding = new Yielding(millis -> stepAsideAfter(millis, waiter));
       }
       queue.enqueue(waiter);
@@ -111,7 +187,33 @@ public final class LockTable {
     if (waiter.isVictim) {
       throw deadlock();
     }
+    if (instant) {
+      leave(waiter.queue, holder);
+    }
     return true;
+  }
+
+  /**
+   * Only the caller could end such a wait. It goes on without the lock, unless that is explicit.
+   * The caller has the mutex.
+   */
+  private static boolean waitsForOwnCaller(
+      Claim claim, Waiter waiter, LockWait wait, Request request) {
+    if (request == Request.INSTANT) {
+      return false;
+    }
+    if (request != Request.EXPLICIT
+        && waiter.queue.conflicting(waiter.holder, waiter.mode).stream()
+            .noneMatch(other -> other.isExplicit(claim))) {
+      waiter.holder.goOnWithout(claim);
+      return false;
+    }
+    if (wait instanceof LockWait.Timed timed && timed.hasTimeout()) {
+      return true;
+    }
+    throw new DatabaseException(
+        SqlState.LOCK_NOT_AVAILABLE,
+        "the statement would wait for a lock that its own thread holds on another connection; end that transaction first, or set lock_timeout");
   }
 
   private void stepAsideAfter(long millis, Waiter waiter) {
@@ -200,7 +302,9 @@ public final class LockTable {
     if (claim.isTable()) {
       return mode.isIntention() && intentions.tryTake(claim.tableId(), holder, mode);
     } else if (mode != LockMode.ACCESS_EXCLUSIVE) {
-      return false;
+      return mode == LockMode.SHARE && shareFree(claim, holder);
+    } else if (claim.isRow() && holder.claims.size() >= ManyLocks.FROM) {
+      return takeMany(claim.tableId(), new long[] {claim.rowId()}, 0, 1, holder) == 1;
     }
     Entry before = locks.putIfAbsent(claim, holder);
     if (before != null) {
@@ -211,8 +315,34 @@ public final class LockTable {
     return !isInOtherBitmap(claim, holder) && locks.get(claim) == holder;
   }
 
+  private boolean shareFree(Claim claim, LockHolder holder) {
+    while (locks.putIfAbsent(claim, new Sharers(holder, null)) instanceof Entry before) {
+      if (!(before instanceof Sharers sharers)) {
+        return before == holder;
+      } else if (sharers.anyMatch(other -> other == holder)) {
+        return true;
+      } else if (locks.replace(claim, sharers, new Sharers(holder, sharers))) {
+        break;
+      }
+    }
+    holder.claims.add(claim);
+    return !claim.isRow()
+        || (!isInOtherBitmap(claim, holder)
+            && locks.get(claim) instanceof Sharers now
+            && now.anyMatch(other -> other == holder));
+  }
+
+  /** Gives back a lock that was taken without the mutex; false if it has become a queue. */
+  private boolean releaseFree(Claim claim, LockHolder holder) {
+    return locks.remove(claim, holder)
+        || !(locks.computeIfPresent(
+                claim,
+                (_, entry) -> entry instanceof Sharers sharers ? sharers.without(holder) : entry)
+            instanceof LockQueue);
+  }
+
   private boolean isInOtherBitmap(Claim claim, LockHolder holder) {
-    if (many.isEmpty()) {
+    if (!mayBeInBitmap(claim)) {
       return false;
     }
     mutex.lock();
@@ -247,6 +377,8 @@ public final class LockTable {
       queue.grant(owner, LockMode.ACCESS_EXCLUSIVE);
     } else if (replaced instanceof LockHolder single) {
       queue.grant(single, LockMode.ACCESS_EXCLUSIVE);
+    } else if (replaced instanceof Sharers sharers) {
+      sharers.forEach(sharer -> queue.grant(sharer, LockMode.SHARE));
     }
     return queue;
   }
@@ -296,10 +428,14 @@ public final class LockTable {
   /** Gives a lock to whoever is next, or forgets it. The caller has the mutex. */
   private List<Waiter> proceed(LockQueue queue) {
     List<Waiter> next = queue.grantNext();
+    forgetIfUnused(queue);
+    return next;
+  }
+
+  private void forgetIfUnused(LockQueue queue) {
     if (queue.isUnused()) {
       locks.remove(queue.claim(), queue);
     }
-    return next;
   }
 
   private static void tell(Collection<Waiter> granted) {
@@ -354,6 +490,39 @@ public final class LockTable {
     }
   }
 
+  /** Gives back the lock of a row or key that the running statement has taken and not used. */
+  public void release(Claim claim, LockHolder holder) {
+    if (!holder.claims.isEmpty() && holder.claims.getLast().equals(claim)) {
+      holder.claims.removeLast();
+    }
+    if (mayBeInBitmap(claim)) {
+      mutex.lock();
+      try {
+        if (many.holder(claim.tableId(), claim.rowId()) == holder) {
+          many.remove(claim.tableId(), claim.rowId(), holder);
+        }
+      } finally {
+        mutex.unlock();
+      }
+    }
+    if (!releaseFree(claim, holder) && locks.get(claim) instanceof LockQueue queue) {
+      leave(queue, holder);
+    }
+  }
+
+  private void leave(LockQueue queue, LockHolder holder) {
+    List<Waiter> next;
+    mutex.lock();
+    try {
+      holder.queues.remove(queue);
+      queue.release(holder);
+      next = proceed(queue);
+    } finally {
+      mutex.unlock();
+    }
+    tell(next);
+  }
+
   /** Gives back all locks of a transaction that has ended. */
   public void release(LockHolder holder) {
     if (holder.hasKeys) {
@@ -363,7 +532,7 @@ public final class LockTable {
     intentions.release(holder); // First: until then, others can add it to a queue.
     boolean contended = false;
     for (Claim claim : holder.claims) {
-      contended |= !locks.remove(claim, holder);
+      contended |= !releaseFree(claim, holder);
     }
     holder.claims.clear();
     if (!contended && !holder.isContended() && many.isEmpty()) {

@@ -98,6 +98,50 @@ class LockTableTest {
   }
 
   @Test
+  void oneLockIsReleasedWhetherItIsSharedQueuedOrInABitmap() {
+    LockHolder first = transaction("a");
+    LockHolder second = transaction("b");
+    assertTrue(table.tryTake(ROW, first, LockMode.SHARE));
+    assertTrue(table.tryTake(ROW, second, LockMode.SHARE));
+    table.release(ROW, first);
+    assertFalse(table.holds(ROW, first));
+    assertTrue(table.isTaken(ROW, first, ACCESS_EXCLUSIVE));
+    assertFalse(table.isTaken(ROW, first, LockMode.SHARE));
+    CompletableFuture<Boolean> writer = waitFor(ROW, first);
+    table.release(ROW, second);
+    assertTrue(writer.join());
+    for (int row = 1; row <= 2 * ManyLocks.FROM; row++) {
+      assertTrue(table.tryTake(new Claim(8, row), first, ACCESS_EXCLUSIVE));
+    }
+    Claim last = new Claim(8, 2 * ManyLocks.FROM);
+    assertFalse(table.tryTake(last, second, LockMode.SHARE));
+    table.release(last, first);
+    assertTrue(table.tryTake(last, second, LockMode.SHARE));
+  }
+
+  @Test
+  void waitingForAHolderKeepsNoLock() {
+    LockHolder first = transaction("a");
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    assertTrue(table.await(ROW, transaction("b"), _ -> table.release(first)));
+    assertTrue(table.tryTake(ROW, transaction("c"), ACCESS_EXCLUSIVE));
+  }
+
+  @Test
+  void aCallerDoesNotPassItsOwnExplicitLock() {
+    LockHolder first = transaction("a");
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    assertFalse(table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp));
+    first.markExplicit(ROW);
+    assertEquals(
+        SqlState.LOCK_NOT_AVAILABLE,
+        assertThrows(
+                DatabaseException.class,
+                () -> table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp))
+            .state());
+  }
+
+  @Test
   void whoGivesUpLeavesTheLine() {
     LockHolder first = transaction("a");
     LockHolder second = transaction("b");
