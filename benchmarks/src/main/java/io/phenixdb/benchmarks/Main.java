@@ -4,6 +4,7 @@ import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
 import io.phenixdb.benchmarks.arrow.ArrowCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
+import io.phenixdb.benchmarks.live.LiveCommand;
 import io.phenixdb.benchmarks.regress.RegressCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
@@ -32,6 +33,7 @@ public final class Main {
       case "adaptive" -> new AdaptiveCommand();
       case "arrow" -> new ArrowCommand();
       case "forecast" -> new ForecastCommand();
+      case "live" -> new LiveCommand();
       case "regress" -> new RegressCommand();
       case "series" -> new SeriesCommand();
       case "text" -> new TextCommand();

@@ -15,7 +15,8 @@ class HelpTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"adaptive", "forecast", "regress", "series", "slt", "text", "time"})
+  @ValueSource(
+      strings = {"adaptive", "forecast", "live", "regress", "series", "slt", "text", "time"})
   void thePageOfASuiteIsItsHelp(String suite) throws IOException {
     HelpPages.requireCurrent(
         "bench-" + suite,
