@@ -22,6 +22,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.codec.InitialValue;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -287,6 +288,7 @@ final class DefinitionCommands {
 
   /** The number of rows that the view has then. */
   Outcome refresh(Command.RefreshView refresh, CommandContext context) {
+    context.transaction().lock(refresh.view(), LockMode.ACCESS_EXCLUSIVE, false);
     context.transaction().truncate(refresh.view());
     String insert = refresh.insertSql();
     if (insert == null) {
@@ -299,6 +301,9 @@ final class DefinitionCommands {
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
+    Stream.concat(
+            truncate.tables().stream(), truncate.partitions().stream().map(Command.SomeRows::table))
+        .forEach(table -> context.transaction().lock(table, LockMode.ACCESS_EXCLUSIVE, false));
     try (Triggers triggers =
         context.execution(new @Nullable Object[0], null).routines().triggers()) {
       truncate

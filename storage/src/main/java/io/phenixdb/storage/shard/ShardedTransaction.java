@@ -211,7 +211,6 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void truncate(TableDefinition table) {
-    lock(table, LockStrength.EXCLUSIVE, false);
     Batches.forEach(
         new ShardedRows(this, 0).reader(table),
         ScanRequest.of(ScanRequest.ROW_ID),

@@ -519,7 +519,7 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void truncate(TableDefinition table) {
-    lock(table, LockMode.ACCESS_EXCLUSIVE, false);
+    checkWritable();
     try (BatchCursor cursor =
         reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
