@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.equivalence;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -67,6 +68,12 @@ record Query(String sql, List<Value> values) {
           "SELECT CAST(least(?, ?) AS NUMERIC) = CAST(? AS NUMERIC)",
           "SELECT id, CAST(v * ? AS NUMERIC) FROM t WHERE v BETWEEN -1000 AND 1000 ORDER BY id LIMIT 20");
 
+  private static final List<String> LITERAL_FORMS =
+      List.of(
+          FILTER + "v IN (?, 0.5)",
+          "SELECT CAST(v * ? / 7 AS TEXT) FROM t WHERE v BETWEEN -1000 AND 1000 ORDER BY id LIMIT 20",
+          "SELECT CAST(round(CAST(v AS NUMERIC(12, 4)), ?) AS TEXT) FROM t WHERE v BETWEEN -1000 AND 1000 ORDER BY id LIMIT 20");
+
   /** Sums of floating-point numbers depend on their order, so only exact numbers are added. */
   private static final String SUMS = "SELECT sum(v), avg(v) FROM t WHERE v BETWEEN -1e20 AND 1e20";
 
@@ -87,6 +94,16 @@ record Query(String sql, List<Value> values) {
       queries.add(new Query(SUMS, List.of()));
     }
     return queries;
+  }
+
+  /** Queries that show the type of a number's literal, with and without an exponent. */
+  static Stream<Query> ofLiteral(String number) {
+    return Stream.of(number, number + "e0")
+        .flatMap(literal ->
+            LITERAL_FORMS.stream()
+                .map(form ->
+                    new Query(
+                        form, List.of(new Value(literal, literal, new BigDecimal(literal))))));
   }
 
   private static Query of(String form, TypeSample type, Supplier<Value> values, Random random) {

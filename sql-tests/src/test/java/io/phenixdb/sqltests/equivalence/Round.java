@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  */
 final class Round {
   private static final int MAX_REPORTED_CHARACTERS = 300;
+  private static final int WIDE_CHARACTERS = 1_000;
+  private static final int PAIRS = 4;
   private static final String SEGMENTS = "SELECT count(*) FROM sys.segments WHERE table_name = 't'";
 
   private final TypeSample type;
@@ -77,6 +80,7 @@ final class Round {
     compare(plain, "delta");
     compareSharedPlans(plain);
     inSegments(plain);
+    comparePairs(plain);
     create(
         sharded,
         type.sql().matches("JSON.*|VECTOR\\(.*|.*\\[]") || random.nextInt(3) == 0
@@ -109,9 +113,40 @@ final class Round {
     client.setAutoCommit(true);
   }
 
+  /** Each column has two values, so that its zone map excludes as much as possible. */
+  private void comparePairs(Client client) throws SQLException {
+    List<String> values = pool.stream().filter(text -> text.length() <= WIDE_CHARACTERS).toList();
+    if (values.isEmpty()) {
+      return;
+    }
+    Supplier<String> row =
+        () ->
+            random
+                .ints(PAIRS, 0, values.size())
+                .mapToObj(i -> Value.quote(values.get(i)))
+                .collect(Collectors.joining(", ", "(", ")"));
+    client.run(
+        IntStream.range(0, PAIRS)
+            .mapToObj(i -> "v" + i + " " + type)
+            .collect(Collectors.joining(", ", "CREATE TABLE pair (", ")")),
+        "INSERT INTO pair VALUES " + row.get() + ", " + row.get());
+    List<Query> ranges = new ArrayList<>();
+    for (int i = 0; i < PAIRS; i++) {
+      for (String text : values) {
+        ranges.add(
+            new Query(
+                "SELECT count(*) FROM pair WHERE v" + i + (i % 2 == 0 ? " <= ?" : " >= ?"),
+                List.of(Value.of(text, type, port))));
+      }
+    }
+    ranges.forEach(query -> expected.put(query, client.ask(query.sql(), query.values())));
+    client.run("CHECKPOINT");
+    ranges.forEach(query -> check("two values", query, client.ask(query.sql(), query.values())));
+  }
+
   private void create(Client client, String distribution) throws SQLException {
     client.run(
-        "DROP TABLE IF EXISTS t, pool",
+        "DROP TABLE IF EXISTS t, pool, pair",
         "CREATE TABLE pool (id INT, v " + type + ")",
         "CREATE TABLE t (id INT, v " + type + ")" + distribution,
         IntStream.range(0, pool.size())
@@ -128,7 +163,7 @@ final class Round {
                 sorted ? "" : "LEFT",
                 pool.size() + 1,
                 IntStream.range(0, pool.size())
-                    .filter(i -> pool.get(i).length() > 1_000)
+                    .filter(i -> pool.get(i).length() > WIDE_CHARACTERS)
                     .mapToObj(i -> ", " + (i + 1))
                     .collect(Collectors.joining()),
                 sorted ? "v" : "i"));
@@ -162,7 +197,18 @@ final class Round {
 
   /** The second statement of a shape runs the plan that it shares with all later ones. */
   private void compareSharedPlans(Client client) {
-    for (Query query : queries) {
+    List<Query> all = new ArrayList<>(queries);
+    if (type.isNumber()) {
+      Stream.concat(
+              Stream.of("2"),
+              pool.stream().filter(text -> text.matches("-?\\d{1,3}\\.\\d*[1-46-9]")).limit(1))
+          .flatMap(Query::ofLiteral)
+          .forEach(query -> {
+            expected.put(query, client.ask(query.inShape(shapes++).text()));
+            all.add(query);
+          });
+    }
+    for (Query query : all) {
       if (!query.values().isEmpty()) {
         Query shape = query.inShape(shapes++);
         var unused = client.ask(shape.withOtherLiterals().text());
