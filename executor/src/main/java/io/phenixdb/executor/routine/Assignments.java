@@ -54,9 +54,14 @@ final class Assignments {
   }
 
   private DeclaredType type(String text, Scope scope) {
-    DeclaredType ofVariable =
-        text.indexOf('%') < 0 ? null : scope.typeOf(TypeReference.of(text).names());
-    return ofVariable == null ? statements.type(text) : ofVariable;
+    if (text.indexOf('%') >= 0) {
+      TypeReference reference = TypeReference.of(text);
+      if (!reference.names().isEmpty()
+          && scope.typeOf(reference.names()) instanceof DeclaredType type) {
+        return reference.array() ? type.asArray() : type;
+      }
+    }
+    return statements.type(text);
   }
 
   void assign(Step.Assign assign, Scope scope) {

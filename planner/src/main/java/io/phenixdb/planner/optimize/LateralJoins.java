@@ -5,6 +5,11 @@ import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
 import org.apache.calcite.tools.RelBuilder;
 
@@ -37,7 +42,9 @@ final class LateralJoins extends RelHomogeneousShuttle {
             correlate.getRequiredColumns(),
             correlate.getJoinType());
     // Decorrelation computes the left side twice, and the right side once for equal values.
-    return hasDependentAsofJoin(correlate.getRight()) || VolatileCalls.areIn(correlate)
+    return hasDependentAsofJoin(correlate.getRight())
+            || hasDependentWindowOrder(correlate.getRight())
+            || VolatileCalls.areIn(correlate)
         ? prepared
         : TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
   }
@@ -47,6 +54,24 @@ final class LateralJoins extends RelHomogeneousShuttle {
     return rel instanceof AsofJoin
         ? !RelOptUtil.getVariablesUsed(rel).isEmpty()
         : rel.getInputs().stream().anyMatch(LateralJoins::hasDependentAsofJoin);
+  }
+
+  /** The decorrelator would leave the outer columns in the ORDER BY of a window. */
+  private static boolean hasDependentWindowOrder(RelNode rel) {
+    return (rel instanceof Project project
+            && project.getProjects().stream().anyMatch(LateralJoins::hasDependentWindowOrder))
+        || rel.getInputs().stream().anyMatch(LateralJoins::hasDependentWindowOrder);
+  }
+
+  private static boolean hasDependentWindowOrder(RexNode value) {
+    return switch (value) {
+      case RexOver over ->
+          over.getWindow().orderKeys.stream()
+              .anyMatch(key -> RexUtil.containsCorrelation(key.left));
+      case RexCall call ->
+          call.getOperands().stream().anyMatch(LateralJoins::hasDependentWindowOrder);
+      default -> false;
+    };
   }
 
   /** Treats the parts of a right side that read nothing from outside. */

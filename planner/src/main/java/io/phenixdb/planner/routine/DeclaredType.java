@@ -2,6 +2,8 @@ package io.phenixdb.planner.routine;
 
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.RowType;
 import io.phenixdb.storage.type.TypeKind;
@@ -9,6 +11,19 @@ import java.util.List;
 
 /** The type of a variable, a parameter or a result of a routine. Immutable. */
 public sealed interface DeclaredType {
+  /** An array of this type, or this type if it is one. */
+  default DeclaredType asArray() {
+    return switch (this) {
+      case Scalar scalar ->
+          scalar.type().kind() == TypeKind.ARRAY ? this : new Scalar(DataType.array(scalar.type()));
+      case Row row when row.fields().isEmpty() ->
+          throw new DatabaseException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a variable cannot be an array of type record; name a composite type");
+      case Row row -> new Scalar(DataType.array(DataType.of(row.asValue())));
+    };
+  }
+
   /** The type of one value. */
   record Scalar(DataType type) implements DeclaredType {}
 

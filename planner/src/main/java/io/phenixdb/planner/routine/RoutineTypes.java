@@ -53,6 +53,11 @@ public final class RoutineTypes {
 
   private DeclaredType uncollated(String text) {
     TypeReference reference = TypeReference.of(text);
+    DeclaredType type = referenced(reference, text);
+    return reference.array() ? type.asArray() : type;
+  }
+
+  private DeclaredType referenced(TypeReference reference, String text) {
     List<String> names = reference.names();
     if (reference.kind() == TypeReference.Kind.TYPE_OF && names.size() > 1) {
       return new DeclaredType.Scalar(

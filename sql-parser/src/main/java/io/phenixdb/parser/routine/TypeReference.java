@@ -7,8 +7,9 @@ import java.util.List;
  * A type that a routine declares by a name.
  *
  * @param names the parts of the name; empty for a type such as {@code numeric(10, 2)}
+ * @param array whether it is an array of a {@code %TYPE} or {@code %ROWTYPE}
  */
-public record TypeReference(Kind kind, List<String> names) {
+public record TypeReference(Kind kind, List<String> names, boolean array) {
   /** What the name stands for. */
   public enum Kind {
     /** A type, or a table for its rows. */
@@ -44,8 +45,25 @@ public record TypeReference(Kind kind, List<String> names) {
         reader.take("%", "TYPE")
             ? Kind.TYPE_OF
             : reader.take("%", "ROWTYPE") ? Kind.ROW_OF : Kind.PLAIN;
+    boolean array = kind != Kind.PLAIN && takeArray(reader);
     return reader.atEnd()
-        ? new TypeReference(kind, names)
-        : new TypeReference(Kind.PLAIN, List.of());
+        ? new TypeReference(kind, names, array)
+        : new TypeReference(Kind.PLAIN, List.of(), false);
+  }
+
+  /** Sizes and further dimensions mean nothing, as in PostgreSQL. */
+  private static boolean takeArray(TokenCursor reader) {
+    boolean array = reader.take("ARRAY");
+    for (int mark = reader.mark(); reader.take("["); mark = reader.mark()) {
+      if (reader.seesInteger()) {
+        long unused = reader.integer();
+      }
+      if (!reader.take("]")) {
+        reader.reset(mark);
+        break;
+      }
+      array = true;
+    }
+    return array;
   }
 }

@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 final class AggregateBinder {
   private static final Set<String> HYPOTHETICAL =
       Set.of("RANK", "DENSE_RANK", "PERCENT_RANK", "CUME_DIST");
+  private static final Set<String> OF_OBJECTS =
+      Set.of("JSON_OBJECT_AGG", "JSONB_OBJECT_AGG", "JSON_OBJECTAGG");
   private static final Set<String> ORDERED_SET = Set.of("PERCENTILE_CONT", "PERCENTILE_DISC");
   private static final Set<AggregateFunction> ORDER_SENSITIVE =
       Set.of(AggregateFunction.ARRAY_AGG, AggregateFunction.LISTAGG);
@@ -198,14 +200,15 @@ final class AggregateBinder {
     }
     RexNode condition =
         syntax.ignoreNulls() ? and(filter, isKnown(resolved.arguments().getFirst())) : filter;
+    List<RexNode> inputs = guarded(resolved.arguments());
     RexNode result =
         computed(
             new AggregateUse(
                 function,
-                guarded(resolved.arguments()),
+                inputs,
                 syntax.isDistinct(),
                 condition,
-                ORDER_SENSITIVE.contains(function) ? order : List.of(),
+                ORDER_SENSITIVE.contains(function) ? orderOf(inputs.getFirst()) : List.of(),
                 make.type(resolved.type(), true)));
     boolean counts =
         function == AggregateFunction.REGR_COUNT
@@ -217,6 +220,16 @@ final class AggregateBinder {
   }
 
   /** As in PostgreSQL, distinct arguments come in their order unless another is asked for. */
+  private List<OrderKey> orderOf(RexNode input) {
+    // The keys and the values of an object are collected apart, and must stay in step.
+    boolean sorts =
+        order.isEmpty()
+            && syntax.isDistinct()
+            && overWindow == null
+            && !OF_OBJECTS.contains(syntax.name());
+    return sorts ? List.of(new OrderKey(input, false, false)) : order;
+  }
+
   private RexNode ofUser() {
     if (syntax.within()) {
       throw error(
@@ -235,9 +248,7 @@ final class AggregateBinder {
                     guarded(List.of(row)),
                     syntax.isDistinct(),
                     filter,
-                    order.isEmpty() && syntax.isDistinct() && overWindow == null
-                        ? List.of(new OrderKey(row, false, false))
-                        : order,
+                    orderOf(row),
                     make.type(make.arrayOf(row.getType()), true))));
   }
 
