@@ -11,10 +11,8 @@ import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
-import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.transaction.TransactionMachine;
 import io.phenixdb.executor.transaction.TransactionalSession;
@@ -29,7 +27,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * from changing threads; fetching rows takes no lock. What other threads may see is volatile or
  * concurrent.
  */
-public final class EmbeddedSession implements TransactionalSession, SessionInfo {
+public final class EmbeddedSession implements TransactionalSession {
   private final long id;
   private final String user;
   private final SessionToken token;
@@ -51,7 +48,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   private final LeaderRequirement leader;
   private final SettingChanges changes;
   private final TransactionMachine machine;
-  private final long connectedMillis;
+  private final SessionStatus status;
   private final SessionServices services;
   private final SessionSettings settings;
   private final SessionOptions options;
@@ -68,13 +65,9 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   private final ReentrantLock lock = new ReentrantLock();
   private SessionView view;
   private ValueConversion values;
-  private volatile String applicationName = "";
-  private volatile boolean inTransaction;
-  private volatile long transactionMillis;
-  private volatile long idleTransactionLimitMillis;
+
   private final RequestCancel requestCancel = new RequestCancel();
-  private volatile String isolationText = IsolationNames.text(IsolationLevel.SNAPSHOT);
-  private final AtomicLong statements = new AtomicLong();
+
   private final SequenceValues sequences = new SequenceValues();
   private final StatementRecorder recorder;
   private @Nullable CopySource copySource;
@@ -94,7 +87,8 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
    * @param onClose called once, when the session has ended
    */
   public EmbeddedSession(SessionServices services, Identity identity, Runnable onClose) {
-    this.token = new SessionToken(identity, services, this);
+    this.status = new SessionStatus(this, services.clock());
+    this.token = new SessionToken(identity, services, status);
     this.services = services;
     this.settings = new SessionSettings(services.defaults(), identity.limits().settings());
     this.limits = new StatementLimits(services, settings, requestCancel);
@@ -102,7 +96,6 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     this.leader = new LeaderRequirement(services.engine(), this::hasStateAtLeader);
     this.onClose = onClose;
     this.id = services.registry().newId();
-    this.connectedMillis = services.clock().millis();
     this.machine = new TransactionMachine(services.registry().channels(), lock);
     this.channels = new SessionSubscriptions(services.registry().channels(), machine.effects(), id);
     this.temporaryTables = new TemporaryTables(services, id);
@@ -125,7 +118,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     this.recorder = new StatementRecorder(this, services.registry().history());
     this.executor = new StatementExecutor(this, services, transactions, preparer);
     options.begin();
-    services.registry().add(this);
+    services.registry().add(status);
     token.watch();
   }
 
@@ -272,8 +265,8 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
       schemas.follow();
       return call.get();
     } finally {
-      publish();
-      lock.unlock();
+      status.show(transactions);
+      unlock();
     }
   }
 
@@ -286,7 +279,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     if (closed
         || !token.isUnchecked()
         || leader.isBroken()
-        || transactions.seesLatest()
+        || transactions.starter().seesLatest()
         || (!transactions.autoCommit() && !transactions.isOpen())) {
       lock.unlock();
       return false;
@@ -301,15 +294,24 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   }
 
   void unlock() {
-    lock.unlock();
+    try {
+      if (transactions.open() instanceof Transaction open
+          && lock.getHoldCount() == 1
+          && running.isEmpty()) {
+        open.releaseSnapshot();
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
-  private void publish() {
-    boolean open = transactions.isOpen();
-    if (open != inTransaction) {
-      inTransaction = open;
-      transactionMillis = open ? services.clock().millis() : 0;
-      isolationText = IsolationNames.text(transactions.isolation());
+  /**
+   * A statement has ended. That of a query happens outside the lock, when its rows have been read.
+   */
+  void ended(StatementActivity statement) {
+    running.remove(statement);
+    if (status.inTransaction() && lock.tryLock()) {
+      unlock();
     }
   }
 
@@ -323,7 +325,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   }
 
   void countStatement() {
-    statements.setOpaque(statements.getPlain() + 1); // Only the holder of the lock counts.
+    status.countStatement();
   }
 
   /** The catalog that the next statement sees. */
@@ -336,7 +338,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   public PreparedStatement plan(String sql, Preparation how) {
     return locked(() -> {
       try {
-        transactions.catchUp(); // For the catalog.
+        transactions.catchUp(lock.getHoldCount() > 1);
         planning.limit(how.timeoutMillis());
         ParameterBinder binder = new ParameterBinder(this, preparer, how.declaredTypes());
         PreparedPlan plan =
@@ -387,7 +389,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
 
   @Override
   public boolean inTransaction() {
-    return inTransaction;
+    return status.inTransaction();
   }
 
   @Override
@@ -429,7 +431,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   void setIsolation(IsolationLevel isolation, boolean ofSession) {
     locked(() -> {
       transactions.setIsolation(isolation, ofSession);
-      isolationText = IsolationNames.text(transactions.isolation());
+      status.show(transactions.isolation());
     });
   }
 
@@ -496,11 +498,10 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
 
   /** Lets statements and other threads see the settings as they are now. */
   void showSettings() {
-    idleTransactionLimitMillis = settings.idleTransactionLimitMillis();
-    if (idleTransactionLimitMillis > 0) {
+    status.show(settings);
+    if (status.idleTransactionLimitMillis() > 0) {
       services.registry().watchIdleTransactions();
     }
-    applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
     view = newView();
     values = values.in(settings.datetimeInput(services.clock()));
   }
@@ -520,36 +521,6 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
   @Override
   public long id() {
     return id;
-  }
-
-  @Override
-  public String applicationName() {
-    return applicationName;
-  }
-
-  @Override
-  public String isolationText() {
-    return isolationText;
-  }
-
-  @Override
-  public long transactionMillis() {
-    return transactionMillis;
-  }
-
-  @Override
-  public long idleTransactionLimitMillis() {
-    return idleTransactionLimitMillis;
-  }
-
-  @Override
-  public long connectedMillis() {
-    return connectedMillis;
-  }
-
-  @Override
-  public long statements() {
-    return statements.get();
   }
 
   @Override
@@ -585,7 +556,6 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
     endListener = listener;
   }
 
-  @Override
   public void end(String reason) {
     endReason = reason;
     close();
@@ -610,7 +580,7 @@ public final class EmbeddedSession implements TransactionalSession, SessionInfo 
       preparer.close();
       temporaryTables.drop();
     } finally {
-      services.registry().remove(this);
+      services.registry().remove(status);
       token.close();
       lock.unlock();
     }

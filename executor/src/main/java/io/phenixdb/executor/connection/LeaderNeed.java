@@ -72,7 +72,7 @@ public enum LeaderNeed {
   /** Ends the sessions whose state belongs to an earlier term, and so releases their locks. */
   public static void endSessionsOfEarlierTerms(SessionRegistry registry) {
     for (SessionRegistry.SessionInfo each : registry.sessions()) {
-      if (each instanceof EmbeddedSession session && session.leader().hasLostState()) {
+      if (each instanceof SessionStatus session && session.session().leader().hasLostState()) {
         session.end(LeaderRequirement.STATE_LOST);
       }
     }

@@ -223,11 +223,13 @@ record PreparedPlan(
     };
   }
 
-  /** Whether it depends on its snapshot while the routines that it calls run. */
-  boolean readsTables() {
-    return body instanceof QueryBody query
-        ? Effects.readsTables(query.plan().plan())
-        : !(planned instanceof Command.RunProcedure);
+  /** Whether it counts as a query, the first of which fixes the snapshot of a transaction. */
+  boolean needsSnapshot() {
+    return !(planned instanceof Command.LockTables
+        || planned instanceof Command.SetConstraints
+        || planned instanceof Command.Listen
+        || planned instanceof Command.Unlisten
+        || planned instanceof Command.Notify);
   }
 
   /** Under which kind its time is counted. */

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.connection.TransactionScope.TransactionBound;
+import io.phenixdb.executor.connection.OpenResults.TransactionBound;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;

@@ -20,10 +20,8 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +38,13 @@ final class RunningStatement {
   private final SessionView view;
   private final StatementActivity activity;
   private List<String> warnings = List.of();
-  private final Collection<StatementActivity> running;
+  private final EmbeddedSession owner;
   private final PreparedPlan plan;
   private final StatementRecorder recorder;
   private final Instant start;
   private final WorkingTime time = new WorkingTime(System::nanoTime);
   private final StatementResources resources;
   private StatementUnit unit;
-  private final Function<RunningStatement, RoutineRunner> newRoutines;
   private final DeferredTriggers deferred;
   private @Nullable RoutineRunner routines;
   private boolean ended;
@@ -68,15 +65,14 @@ final class RunningStatement {
     this.services = services;
     this.view = session.view();
     this.activity = activity;
-    this.running = session.activities();
+    this.owner = session;
     this.plan = plan;
     this.recorder = session.recorder();
     this.start = start;
     this.resources = session.limits().newResources();
     this.unit = unit;
-    this.newRoutines = session::newRoutines;
     this.deferred = session.deferredTriggers();
-    running.add(activity);
+    session.activities().add(activity);
   }
 
   PreparedPlan plan() {
@@ -132,7 +128,7 @@ final class RunningStatement {
   /** Who runs its functions and triggers. */
   RoutineRunner routines() {
     if (routines == null) {
-      routines = newRoutines.apply(this);
+      routines = owner.newRoutines(this);
     }
     return routines;
   }
@@ -156,7 +152,10 @@ final class RunningStatement {
     unit.transaction()
         .setCaller(
             Caller.current(),
-            new StatementLockWait(activity.cancellation(), services.writerTurns().begin(false), 0),
+            new StatementLockWait(
+                activity.cancellation(),
+                services.writerTurns().begin(false),
+                owner.settings().lockTimeoutMillis()),
             true);
   }
 
@@ -308,6 +307,6 @@ final class RunningStatement {
   private void end() {
     ended = true;
     resources.close();
-    running.remove(activity);
+    owner.ended(activity);
   }
 }

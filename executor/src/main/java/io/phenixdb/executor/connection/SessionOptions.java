@@ -125,6 +125,7 @@ final class SessionOptions {
   /** Follows PostgreSQL in the offsets of the setting timezone and in the default intervalstyle. */
   void usePosixOffsets() {
     posixOffsets = true;
+    transactions.usePostgresRules();
   }
 
   /** Whether the client came through the PostgreSQL port. */
@@ -330,15 +331,16 @@ final class SessionOptions {
     boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.REPLICATION_ROLE ->
-          transactions.setForeignKeys(!value.equals(SettingDefinition.REPLICA));
+          transactions.starter().setForeignKeys(!value.equals(SettingDefinition.REPLICA));
       case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> {
         if (!on) {
           preparer.endExternalAccess();
         }
       }
       case SettingDefinition.READ_CONSISTENCY ->
-          transactions.setLatest(value.equals(SettingDefinition.LINEARIZABLE));
-      case SettingDefinition.MAX_STALENESS -> transactions.setStaleMillis(Long.parseLong(value));
+          transactions.starter().setLatest(value.equals(SettingDefinition.LINEARIZABLE));
+      case SettingDefinition.MAX_STALENESS ->
+          transactions.starter().setStaleMillis(Long.parseLong(value));
       case SettingDefinition.REQUIRE_LEADER -> session.leader().set(on);
       case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().authorize(value);
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
@@ -363,11 +365,11 @@ final class SessionOptions {
   private void setDurability(String value) {
     Durability wanted =
         value.equals("default") ? null : Durability.valueOf(value.toUpperCase(Locale.ROOT));
-    transactions.setDurability(wanted, services.durability());
+    transactions.starter().setDurability(wanted, services.durability());
   }
 
   private String synchronousCommit() {
-    Durability wanted = transactions.durability();
+    Durability wanted = transactions.starter().durability();
     return (wanted == null ? services.durability() : wanted).name().toLowerCase(Locale.ROOT);
   }
 

@@ -72,7 +72,11 @@ final class SessionRoutineHost implements RoutineHost {
     if (planned instanceof PlannedStatement.Explain explain) {
       return services.commands().explain(explain, parameters, context);
     }
-    Command command = (Command) planned;
+    // In a routine, LOCK TABLE needs no transaction block.
+    Command command =
+        planned instanceof Command.LockTables lock
+            ? new Command.LockTables(lock.tables(), lock.mode(), lock.atOnce(), false)
+            : (Command) planned;
     if (command instanceof Command.SetLocal set && !session.inTransaction()) {
       // The statement's own transaction is the one that the setting lasts for.
       return SettingCommands.change(set.change(), true, context);
@@ -125,6 +129,11 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public Runnable savepoint() {
+    return beforeAttempt();
+  }
+
+  @Override
+  public Runnable beforeAttempt() {
     Transaction transaction = transaction();
     int position = transaction.position();
     transactions.markInStatement(position);
@@ -153,22 +162,13 @@ final class SessionRoutineHost implements RoutineHost {
   }
 
   @Override
-  public boolean takeSnapshot() {
-    if (statement.plan().readsTables() || !transaction().isolation().hasStatementSnapshots()) {
-      return false;
-    }
-    transaction().startStatement();
-    return true;
-  }
-
-  @Override
   public void endTransaction(boolean commit) {
     if (!transactions.eachCommits()) {
       throw new DatabaseException(
           SqlState.INVALID_TRANSACTION_TERMINATION,
           "invalid transaction termination: the routine runs inside a transaction block");
     }
-    statement.chain(commit, () -> transactions.begin(!transactions.readOnly()));
+    statement.chain(commit, () -> transactions.begin(!transactions.readOnly(), true));
   }
 
   @Override

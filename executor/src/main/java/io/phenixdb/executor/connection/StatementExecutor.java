@@ -310,7 +310,7 @@ final class StatementExecutor {
             || (plan.mayWrite()
                 && !transactions.readOnly()
                 && (services.engine().mayWrite() || services.engine().writesOnEveryNode()));
-    StatementUnit unit = transactions.begin(writes);
+    StatementUnit unit = transactions.begin(writes, plan.needsSnapshot());
     if (writes) {
       unit.transaction()
           .setCaller(

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.connection.TransactionScope.TransactionBound;
+import io.phenixdb.executor.connection.OpenResults.TransactionBound;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.Objects;
@@ -78,13 +78,13 @@ final class StatementUnit {
 
   void bind(TransactionBound result) {
     if (!own) {
-      scope.bind(result);
+      scope.results().bind(result);
     }
   }
 
   void unbind(TransactionBound result) {
     if (!own) {
-      scope.unbind(result);
+      scope.results().unbind(result);
     }
   }
 
@@ -93,9 +93,13 @@ final class StatementUnit {
    *
    * @param wait how to wait for the commit
    */
+  @SuppressWarnings("ReferenceEquality")
   void succeed(CommitWait wait) {
     if (ended) {
       return;
+    }
+    if (!own && scope.open() == transaction && scope.isLatest(call)) {
+      scope.checkSerializable(transaction());
     }
     ended = true;
     if (own) {

@@ -5,7 +5,6 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.transaction.TransactionEffects;
 import io.phenixdb.executor.transaction.TransactionMachine;
 import io.phenixdb.executor.transaction.TransactionState;
-import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -30,14 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class TransactionScope {
   private final StorageEngine engine;
   private final Clock clock;
-  private final long sessionId;
+  private final TransactionStarter starter;
   private final Consumer<Transaction> lastStep;
   private final TransactionEffects effects;
   private final TransactionMachine machine;
-  private final List<TransactionBound> bound = new ArrayList<>();
-
-  /** Results that have outlived their transactions. */
-  private final List<TransactionBound> held = new ArrayList<>();
+  private final OpenResults results = new OpenResults();
 
   private @Nullable Transaction open;
 
@@ -63,10 +59,10 @@ final class TransactionScope {
   /** Whether the open transaction was made read-only after it had been used. */
   private boolean restricted;
 
-  private boolean latest;
-  private long staleMillis;
-  private boolean foreignKeys = true;
-  private @Nullable Durability durability;
+  private boolean postgresRules;
+
+  /** Whether the open transaction takes its snapshot at its next query. */
+  private boolean snapshotPending;
 
   /**
    * No transaction yet.
@@ -82,17 +78,21 @@ final class TransactionScope {
     this.effects = machine.effects();
     this.engine = services.engine();
     this.clock = services.clock();
-    this.sessionId = sessionId;
+    this.starter = new TransactionStarter(engine, sessionId, this::open);
     this.lastStep = lastStep;
   }
 
-  /** Something that reads in the transaction: an open result. */
-  interface TransactionBound {
-    /** The transaction is about to commit: reads what it still needs. */
-    void transactionCommits();
+  TransactionStarter starter() {
+    return starter;
+  }
 
-    /** The transaction was rolled back, or the session ends: it ends too. */
-    void transactionEnded();
+  OpenResults results() {
+    return results;
+  }
+
+  /** Takes the snapshot at the first query, and raises serialization failures before the commit. */
+  void usePostgresRules() {
+    postgresRules = true;
   }
 
   boolean autoCommit() {
@@ -161,8 +161,9 @@ final class TransactionScope {
    * The unit in which the next statement runs.
    *
    * @param writes whether it may write: 25006 in a read-only transaction
+   * @param reads false for a statement that needs no snapshot, such as LOCK TABLE
    */
-  StatementUnit begin(boolean writes) {
+  StatementUnit begin(boolean writes, boolean reads) {
     machine.requireNotAborted();
     statementMarks.clear();
     Transaction transaction = open;
@@ -178,7 +179,7 @@ final class TransactionScope {
     if (writes && readOnly()) {
       throw readOnlyViolation();
     }
-    startStatement(transaction);
+    startStatement(transaction, reads);
     markInStatement(transaction.position());
     return StatementUnit.within(transaction, this, writes);
   }
@@ -186,21 +187,37 @@ final class TransactionScope {
   private Transaction beginOwn(boolean writes) {
     Transaction again = kept;
     if (again == null) {
-      return beginNew(isolation, !writes);
+      return starter.begin(isolation, !writes);
     }
     kept = null;
     again.startAgain();
     return again;
   }
 
-  private void startStatement(Transaction transaction) {
+  private void startStatement(Transaction transaction, boolean reads) {
     try {
-      transaction.startStatement();
+      takeSnapshot(transaction);
     } catch (DatabaseException failure) {
       failed(failure);
       throw failure;
     }
+    snapshotPending &= !reads;
     steps++;
+  }
+
+  private void takeSnapshot(Transaction transaction) {
+    if (snapshotPending) {
+      starter.renewSnapshot(transaction);
+    } else {
+      transaction.startStatement();
+    }
+  }
+
+  /** A statement of the open transaction has done its work. */
+  void checkSerializable(Transaction transaction) {
+    if (postgresRules) {
+      transaction.checkSerializable();
+    }
   }
 
   /** Begins a step that reads in the open transaction, if there is one. */
@@ -208,7 +225,7 @@ final class TransactionScope {
     machine.requireNotAborted();
     Transaction transaction = open;
     if (transaction != null) {
-      startStatement(transaction);
+      startStatement(transaction, true);
     }
     return transaction;
   }
@@ -251,7 +268,7 @@ final class TransactionScope {
     if (transaction == null) {
       return false;
     }
-    if (transaction.isolation().hasStatementSnapshots()) {
+    if (snapshotPending || transaction.isolation().hasStatementSnapshots()) {
       return true;
     }
     if (steps > 1 || machine.savepointPositions().findAny().isPresent()) {
@@ -321,6 +338,7 @@ final class TransactionScope {
     boolean onlyRead = readOnly();
     // The open one may be older than the snapshot.
     snapshots.importInto(engine, openNew(level, onlyRead), id);
+    snapshotPending = false;
     steps++; // The next statement is not the first, so it never restarts with a newer snapshot.
   }
 
@@ -384,7 +402,7 @@ final class TransactionScope {
     discard();
     Transaction transaction;
     try {
-      transaction = beginNew(level, onlyRead);
+      transaction = starter.begin(level, onlyRead);
     } catch (DatabaseException failure) {
       if (replaces) {
         machine.rolledBackBy(failure);
@@ -397,71 +415,25 @@ final class TransactionScope {
     open = transaction;
     steps = 0;
     start = clock.instant();
+    snapshotPending = postgresRules && !level.hasStatementSnapshots();
     return transaction;
-  }
-
-  /** Whether the open transaction and those to come check foreign keys. */
-  void setForeignKeys(boolean enforced) {
-    foreignKeys = enforced;
-    Transaction transaction = open;
-    if (transaction != null) {
-      transaction.enforceForeignKeys(enforced);
-    }
-  }
-
-  /** Whether transactions see every commit that was acknowledged before, on whatever machine. */
-  void setLatest(boolean wanted) {
-    latest = wanted;
-  }
-
-  /** For how long others may lack an acknowledged commit; 0 for any time. */
-  void setStaleMillis(long most) {
-    staleMillis = most;
-  }
-
-  /** Whether a transaction may have to ask other machines before it begins. */
-  boolean seesLatest() {
-    return latest || staleMillis > 0;
-  }
-
-  /** Waits until the next transaction sees what it must, when that is asked for. */
-  void catchUp() {
-    if (seesLatest() && open == null) {
-      engine.catchUp(latest ? 0 : staleMillis);
-    }
-  }
-
-  private Transaction beginNew(IsolationLevel level, boolean onlyRead) {
-    catchUp();
-    Transaction transaction = engine.begin(level, onlyRead);
-    if (onlyRead && !latest && staleMillis > 0) {
-      transaction.allowStaleness(staleMillis);
-    }
-    transaction.setSession(sessionId);
-    transaction.enforceForeignKeys(foreignKeys);
-    Durability wanted = durability;
-    if (wanted != null) {
-      transaction.setDurability(wanted);
-    }
-    return transaction;
-  }
-
-  /** When commits of this session are acknowledged; null as the database was opened. */
-  @Nullable Durability durability() {
-    return durability;
   }
 
   /**
-   * Chooses when the commits of the open transaction and of those to come are acknowledged.
+   * Lets planning see the definitions that the next statement will see.
    *
-   * @param wanted null as the database was opened
-   * @param opened how that was
+   * @param nested whether a running statement plans, which must keep its snapshot
    */
-  void setDurability(@Nullable Durability wanted, Durability opened) {
-    durability = wanted;
+  void catchUp(boolean nested) {
     Transaction transaction = open;
-    if (transaction != null) {
-      transaction.setDurability(wanted == null ? opened : wanted);
+    if (transaction == null) {
+      starter.catchUp();
+    } else if (!nested && transaction.committedCatalog().version() != engine.catalog().version()) {
+      try {
+        takeSnapshot(transaction);
+      } catch (DatabaseException lost) {
+        // The statement raises it again, unless it is a ROLLBACK.
+      }
     }
   }
 
@@ -491,14 +463,13 @@ final class TransactionScope {
     boolean committed = false;
     try (transaction) {
       machine.cursors().closeUnlessHeld();
-      List.copyOf(bound).forEach(TransactionBound::transactionCommits);
+      results.beforeCommit();
       if (!transaction.readOnly()) {
         lastStep.accept(transaction);
       }
       transaction.commit();
       committed = true;
-      held.addAll(bound);
-      bound.clear();
+      results.afterCommit();
     } finally {
       end();
       machine.end(committed);
@@ -567,9 +538,8 @@ final class TransactionScope {
     start = null;
     restricted = false;
 
-    List<TransactionBound> ending = List.copyOf(bound);
-    bound.clear();
-    ending.forEach(TransactionBound::transactionEnded);
+    snapshotPending = false;
+    results.endTransaction();
   }
 
   /** Notes a position that the running statement may roll back to. */
@@ -603,20 +573,10 @@ final class TransactionScope {
     machine.rollbackTo(name, position -> Objects.requireNonNull(open).rollbackTo(position));
   }
 
-  void bind(TransactionBound result) {
-    bound.add(result);
-  }
-
-  void unbind(TransactionBound result) {
-    if (!bound.remove(result)) {
-      held.remove(result);
-    }
-  }
-
   /** Ends all that is open. */
   void close() {
     rollback();
-    List.copyOf(held).forEach(TransactionBound::transactionEnded);
+    results.endSession();
     machine.cursors().closeAll();
   }
 

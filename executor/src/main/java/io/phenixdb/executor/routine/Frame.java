@@ -60,6 +60,11 @@ final class Frame {
     return definition().isVolatile();
   }
 
+  /** Whether no statement around it reads or writes rows. */
+  boolean isTopLevel() {
+    return topLevel;
+  }
+
   /** Whether COMMIT and ROLLBACK are allowed now. */
   boolean endsTransactions() {
     FunctionDefinition.Options options = definition().traits();

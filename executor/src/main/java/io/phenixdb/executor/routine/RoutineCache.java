@@ -10,6 +10,7 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.StatementPlanner;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.routine.DeclaredType;
@@ -74,6 +75,7 @@ public final class RoutineCache {
    *
    * @param type of its rows; without fields where it has none
    * @param callsRoutine whether it calls an interpreted function
+   * @param readsTables false if it only computes with variables
    * @param tracker counts its executions for the advisor; null unless it reads or writes tables
    */
   record Prepared(
@@ -82,8 +84,18 @@ public final class RoutineCache {
       @Nullable CompiledPlan query,
       @Nullable CompiledModification modification,
       boolean callsRoutine,
+      boolean readsTables,
       @Nullable StatementTracker tracker,
       long plannedNanos) {
+
+    /**
+     * Whether it can run again. A procedure may have committed, and COPY has consumed its input.
+     */
+    boolean isRepeatable() {
+      return !(plan.statement() instanceof Command.RunProcedure
+          || plan.statement() instanceof Command.CopyFrom);
+    }
+
     /**
      * The values of its parameters; null when the variables have other types than it was planned
      * for.
@@ -181,6 +193,7 @@ public final class RoutineCache {
                   runner.compile(query.plan()),
                   null,
                   Effects.callsRoutine(query.plan(), function -> true),
+                  Effects.readsTables(query.plan()),
                   tracker,
                   now);
           case PlannedStatement.Modification change ->
@@ -190,9 +203,10 @@ public final class RoutineCache {
                   null,
                   runner.compile(change.plan()),
                   Effects.callsRoutine(change.plan(), function -> true),
+                  true,
                   tracker,
                   now);
-          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, null, now);
+          default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
         };
     if (prepared.query() != null || prepared.modification() != null) {
       plans.put(Key.of(owner, sql, context), prepared);

@@ -44,18 +44,15 @@ public interface RoutineHost {
   /** Gives what undoes all that happens from now on. */
   Runnable savepoint();
 
+  /** The same for a statement that may run again, and keeps its locks for that. */
+  Runnable beforeAttempt();
+
   /**
    * Does something with other privileges and settings.
    *
    * @param user null to keep the current one
    */
   <T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work);
-
-  /**
-   * Takes a new snapshot under READ COMMITTED, unless the statement itself reads tables; tells
-   * whether it has.
-   */
-  boolean takeSnapshot();
 
   /**
    * Ends the transaction and begins another; 2D000 unless the statement is a transaction of its

@@ -12,8 +12,6 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.physical.Effects;
-import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.RowVariables;
 import io.phenixdb.planner.time.PartitionConditions;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +41,16 @@ public final class RoutineRunner implements Routines {
   /** Calls within calls; the Java stack has room for these. */
   private static final int MAX_DEPTH = 150;
 
+  /** How often a statement runs that loses races. */
+  private static final int MAX_RUNS = 1_000;
+
   private final RoutineHost host;
   private final RoutineCache cache;
   private int depth;
   private int triggerDepth;
 
-  /** How many of the running statements of routines read tables. */
-  private int readers;
+  /** The lost race that a statement has given up on, which the statements around it pass on. */
+  private @Nullable DatabaseException abandoned;
 
   /** A runner for a statement. */
   public RoutineRunner(RoutineHost host, RoutineCache cache) {
@@ -217,7 +217,8 @@ public final class RoutineRunner implements Routines {
     FunctionDefinition function = frame.definition();
     FunctionDefinition.Options options = function.traits();
     depth++;
-    try (results) {
+    try (results;
+        var _ = statements.withOwnSnapshots()) {
       if (depth > MAX_DEPTH) {
         throw new DatabaseException(
             SqlState.STATEMENT_TOO_COMPLEX,
@@ -270,14 +271,9 @@ public final class RoutineRunner implements Routines {
   private boolean holds(TriggerCall call, String condition) {
     Statements statements =
         new Statements(this, host, cache, frame(call).ofCondition(call.table().name()));
-    readers++;
-    try {
-      return statements.holds(
-          Sql.ofExpression(condition, -1),
-          TriggerVariables.of(call, false, Map.of(), statements.context()));
-    } finally {
-      readers--;
-    }
+    return statements.holds(
+        Sql.ofExpression(condition, -1),
+        TriggerVariables.of(call, false, Map.of(), statements.context()));
   }
 
   /**
@@ -293,7 +289,6 @@ public final class RoutineRunner implements Routines {
         TriggerVariables.of(
             call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
     boolean counts = call.trigger().before() && call.trigger().eachRow();
-    readers++;
     triggerDepth++;
     try {
       List<Row> rows =
@@ -307,7 +302,6 @@ public final class RoutineRunner implements Routines {
                   statements));
       return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
     } finally {
-      readers--;
       triggerDepth--;
     }
   }
@@ -326,21 +320,12 @@ public final class RoutineRunner implements Routines {
         false);
   }
 
-  /**
-   * Runs a plan of a routine. While it reads tables, the routines that it calls keep its snapshot.
-   */
-  <T> T within(PhysicalPlan plan, ExecutionContext context, Function<ExecutionContext, T> work) {
-    int reads = Effects.readsTables(plan) ? 1 : 0;
-    readers += reads;
-    try {
-      return work.apply(context);
-    } finally {
-      readers -= reads;
+  /** Whether a statement should run again after a failure of its n-th run. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean shouldRerun(DatabaseException failure, int run) {
+    if (run == MAX_RUNS) {
+      abandoned = failure;
     }
-  }
-
-  /** Whether no statement of a routine depends on the current snapshot. */
-  boolean isOutermost() {
-    return readers == 0;
+    return failure.state() == SqlState.SERIALIZATION_FAILURE && failure != abandoned;
   }
 }

@@ -33,13 +33,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the SQL of one call of a routine. Confined to the statement's thread. */
 final class Statements {
-  /** How often a modification runs that loses races for rows. */
-  private static final int MAX_RUNS = 1_000;
 
   private final RoutineRunner routines;
   private final RoutineHost host;
   private final RoutineCache cache;
   private final Frame frame;
+
+  /** Whether the body of a volatile routine runs. */
+  private boolean ownSnapshots;
+
+  /** Whether the snapshot of the calling statement has been saved. */
+  private boolean saved;
+
+  /** Ends {@link #withOwnSnapshots}. */
+  interface SnapshotScope extends AutoCloseable {
+    @Override
+    void close();
+  }
 
   /**
    * What a statement has done.
@@ -64,6 +74,29 @@ final class Statements {
     this.host = host;
     this.cache = cache;
     this.frame = frame;
+  }
+
+  /**
+   * At READ COMMITTED, gives each statement of a volatile routine a new snapshot. The calling
+   * statement keeps its own.
+   */
+  SnapshotScope withOwnSnapshots() {
+    ownSnapshots = frame.writes();
+    return () -> {
+      ownSnapshots = false;
+      if (saved) {
+        saved = false;
+        host.transaction().restoreSnapshot();
+      }
+    };
+  }
+
+  private void takeSnapshot() {
+    if (!saved && !frame.isTopLevel()) {
+      host.transaction().saveSnapshot();
+      saved = true;
+    }
+    host.transaction().startStatement();
   }
 
   /** A context for conversions and temporary rows. */
@@ -174,7 +207,7 @@ final class Statements {
   /** Runs a statement, or all statements of an EXECUTE, of which the last gives the rows. */
   Done run(Step.Source source, Scope scope, Receiver receiver) {
     if (!source.dynamic()) {
-      return run(frame.owner(), source.sql(), scope, receiver);
+      return run(source.sql(), scope, receiver);
     }
     String text = value(source.sql(), scope).text(context());
     if (text == null) {
@@ -192,7 +225,6 @@ final class Statements {
       // Line 0 keeps the text apart from the same one in the body, which sees the variables.
       done =
           run(
-              frame.owner(),
               new Sql(all.get(i).text(), 0),
               arguments,
               i == all.size() - 1 ? receiver : (type, rows) -> true);
@@ -200,24 +232,65 @@ final class Statements {
     return done;
   }
 
-  private Done run(long owner, Sql sql, Scope scope, Receiver receiver) {
-    boolean fresh = frame.writes() && routines.isOutermost() && host.takeSnapshot();
+  private Done run(Sql sql, Scope scope, Receiver receiver) {
     PlanningContext planning = frame.planning(host);
-    RoutineCache.Prepared prepared = cache.find(owner, sql, planning);
+    RoutineCache.Prepared known = cache.find(frame.owner(), sql, planning);
+    if (!ownSnapshots
+        || !host.transaction().isolation().hasStatementSnapshots()
+        || (known != null && !known.readsTables() && !known.callsRoutine())) {
+      return run(bind(known, sql, scope, planning), scope, receiver);
+    }
+    for (int run = 1; ; run++) {
+      takeSnapshot();
+      planning = frame.planning(host);
+      Bound bound = bind(cache.find(frame.owner(), sql, planning), sql, scope, planning);
+      Runnable undo = host.beforeAttempt();
+      boolean[] delivered = {false};
+      try {
+        return run(
+            bound,
+            scope,
+            (type, rows) -> {
+              delivered[0] = true;
+              return receiver.take(type, rows);
+            });
+      } catch (DatabaseException failure) {
+        if (delivered[0]
+            || !bound.prepared().isRepeatable()
+            || !routines.shouldRerun(failure, run)) {
+          throw failure;
+        }
+        undo.run();
+      }
+    }
+  }
+
+  /** A plan with the values of its variables. */
+  private record Bound(Sql sql, RoutineCache.Prepared prepared, @Nullable Object[] parameters) {}
+
+  private Bound bind(
+      RoutineCache.@Nullable Prepared known, Sql sql, Scope scope, PlanningContext planning) {
+    RoutineCache.Prepared prepared = known;
     @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
     if (prepared == null || parameters == null) {
-      prepared = cache.prepare(owner, sql, planning, scope);
+      prepared = cache.prepare(frame.owner(), sql, planning, scope);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
+    return new Bound(sql, prepared, parameters);
+  }
+
+  private Done run(Bound bound, Scope scope, Receiver receiver) {
+    RoutineCache.Prepared prepared = bound.prepared();
     StatementTracker tracker = prepared.tracker();
-    SessionCounters counters = tracker == null ? null : tracker.counters(sql.text(), List.of());
+    SessionCounters counters =
+        tracker == null ? null : tracker.counters(bound.sql().text(), List.of());
     if (counters == null) {
-      return run(prepared, parameters, scope, fresh, receiver);
+      return run(prepared, bound.parameters(), scope, receiver);
     }
     ExecutionContext caller = context();
     long readBefore = caller.rowsRead();
     long start = System.nanoTime();
-    Done done = run(prepared, parameters, scope, fresh, receiver);
+    Done done = run(prepared, bound.parameters(), scope, receiver);
     counters.addNested(done.count(), System.nanoTime() - start, caller.rowsRead() - readBefore);
     return done;
   }
@@ -226,20 +299,17 @@ final class Statements {
       RoutineCache.Prepared prepared,
       @Nullable Object[] parameters,
       Scope scope,
-      boolean fresh,
       Receiver receiver) {
     PlannedStatement statement = prepared.plan().statement();
     DeclaredType.Row type = prepared.type();
     long count;
     if (prepared.query() instanceof CompiledPlan query) {
-      count =
-          routines.within(
-              query.plan(),
-              execution(prepared, parameters, scope),
-              context -> query(query, context, type, receiver));
-    } else if (prepared.modification() != null) {
+      count = query(query, execution(prepared, parameters, scope), type, receiver);
+    } else if (prepared.modification() instanceof CompiledModification modification) {
       requireWrites(statement);
-      ModifyResult result = modify(prepared, parameters, scope, fresh);
+      var unused = host.beforeAttempt(); // A modification undoes itself when it fails.
+      host.transaction().setRowRules(host.rowRules());
+      ModifyResult result = modification.run(execution(prepared, parameters, scope));
       result.returning().forEach(batch -> receiver.take(type, batch));
       count = result.updateCount();
     } else {
@@ -272,26 +342,6 @@ final class Statements {
       }
     }
     return count;
-  }
-
-  /** With a snapshot of its own, a modification that has lost a race runs again. */
-  private ModifyResult modify(
-      RoutineCache.Prepared prepared, @Nullable Object[] parameters, Scope scope, boolean fresh) {
-    CompiledModification modification = requireNonNull(prepared.modification());
-    for (int run = 1; ; run++) {
-      Runnable undo = host.savepoint();
-      try {
-        host.transaction().setRowRules(host.rowRules());
-        return routines.within(
-            modification.plan(), execution(prepared, parameters, scope), modification::run);
-      } catch (DatabaseException failure) {
-        if (!fresh || run == MAX_RUNS || failure.state() != SqlState.SERIALIZATION_FAILURE) {
-          throw failure;
-        }
-        undo.run();
-        host.takeSnapshot();
-      }
-    }
   }
 
   private Done command(EmbeddedPlan plan, @Nullable Object[] parameters, Receiver receiver) {

@@ -75,19 +75,15 @@ class ExportedSnapshotsTest {
     fill(sharded);
     try (Connection exporter = connect(postgres);
         Connection importer = connect(!postgres)) {
+      running.run("CREATE TABLE note (n INT)");
       String id =
-          run(
-              exporter,
-              BEGIN,
-              "INSERT INTO account VALUES (0, 5)",
-              "CREATE TABLE own (n INT)",
-              EXPORT);
+          run(exporter, BEGIN, "INSERT INTO note VALUES (5)", "CREATE TABLE own (n INT)", EXPORT);
       running.run("UPDATE account SET balance = 0", "CHECKPOINT");
       refused("40001", importer, BEGIN, importing(id), "DELETE FROM account WHERE id = 1");
       refused("42P01", importer, BEGIN, importing(id), "TABLE own");
       distribute();
       running.run("TRUNCATE account", "ALTER TABLE account RENAME TO renamed", "CHECKPOINT");
-      run(importer, BEGIN, importing(id));
+      assertEquals("0", run(importer, BEGIN, importing(id), "SELECT COUNT(*) FROM note"));
       run(exporter, "ROLLBACK");
       running.run("CREATE TABLE later (n INT)", "CHECKPOINT");
       assertEquals("1000", run(importer, TOTAL));

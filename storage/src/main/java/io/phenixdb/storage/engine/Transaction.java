@@ -110,6 +110,35 @@ public interface Transaction extends AutoCloseable {
   void startStatement();
 
   /**
+   * Takes a new snapshot at any isolation level. The transaction must have done nothing but lock
+   * tables.
+   */
+  @MethodId(1201)
+  void renewSnapshot();
+
+  /**
+   * Keeps the snapshot of a statement while the statements of a routine that it calls take their
+   * own. Calls nest.
+   */
+  @MethodId(1202)
+  void saveSnapshot();
+
+  /** Returns to the snapshot of the matching {@link #saveSnapshot}. */
+  @MethodId(1203)
+  void restoreSnapshot();
+
+  /**
+   * Tells that no statement runs. A READ COMMITTED transaction may give up its snapshot until its
+   * next use.
+   */
+  @MethodId(1204)
+  default void releaseSnapshot() {}
+
+  /** May raise 40001 if a serializable transaction can no longer commit what it has written. */
+  @MethodId(1205)
+  default void checkSerializable() {}
+
+  /**
    * Begins anew with what is committed now, and keeps the locks: for a first statement that has
    * waited for a row and found it changed.
    */

@@ -305,6 +305,21 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void renewSnapshot() {
+    branches.renewSnapshot(routing::validate);
+  }
+
+  @Override
+  public void saveSnapshot() {
+    branches.saveSnapshot();
+  }
+
+  @Override
+  public void restoreSnapshot() {
+    branches.restoreSnapshot();
+  }
+
+  @Override
   public void startAgain() {
     branches.startAgain();
     routing.clear();

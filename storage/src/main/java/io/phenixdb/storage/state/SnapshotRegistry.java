@@ -48,6 +48,7 @@ public final class SnapshotRegistry {
     private final int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SLOT_STRIDE;
     private volatile long snapshot;
     private volatile boolean local;
+    private volatile boolean suspended;
 
     private Pin(long sequence) {
       this.sequence = sequence;
@@ -57,6 +58,16 @@ public final class SnapshotRegistry {
     /** The snapshot's timestamp. */
     public long snapshot() {
       return snapshot;
+    }
+
+    /** Protects nothing until {@link SnapshotRegistry#resume}. */
+    public void suspend() {
+      suspended = true;
+    }
+
+    /** Whether it protects nothing. */
+    public boolean isSuspended() {
+      return suspended;
     }
 
     /** Moves on to a newer snapshot. */
@@ -113,6 +124,15 @@ public final class SnapshotRegistry {
     Pin pin = pin(() -> snapshot);
     pin.local = true;
     return pin;
+  }
+
+  /**
+   * Makes a suspended pin count again. The caller then reads the newest snapshot and moves it
+   * there.
+   */
+  public void resume(Pin pin) {
+    pin.protectsFrom = sequence.incrementAndGet();
+    pin.suspended = false;
   }
 
   /** Ends a snapshot. */
@@ -173,12 +193,14 @@ public final class SnapshotRegistry {
   private long least(ToLongFunction<Pin> value, long bound) {
     long least = bound;
     for (int slot = 0; slot < slots.length(); slot += SLOT_STRIDE) {
-      if (slots.get(slot) instanceof Pin pin) {
+      if (slots.get(slot) instanceof Pin pin && !pin.suspended) {
         least = Math.min(least, value.applyAsLong(pin));
       }
     }
     for (Pin pin : pins) {
-      least = Math.min(least, value.applyAsLong(pin));
+      if (!pin.suspended) {
+        least = Math.min(least, value.applyAsLong(pin));
+      }
     }
     return least;
   }

@@ -37,7 +37,7 @@ record ChangedRows(TableContents contents, long snapshot, RowTest test) {
         return false;
       }
       boolean there = begin != Long.MAX_VALUE;
-      if (there && (++looked > MAX_CHANGES || passes(page, rowId))) {
+      if (there && (++looked > MAX_CHANGES || passes(page, rowId, begin))) {
         return true;
       }
       rowId--;
@@ -52,7 +52,7 @@ record ChangedRows(TableContents contents, long snapshot, RowTest test) {
       for (long[] rowIds : rows) {
         for (long rowId : rowIds) {
           RowPage page = contents.page(rowId);
-          if (looked > MAX_CHANGES || page == null || passes(page, rowId)) {
+          if (looked > MAX_CHANGES || page == null || passes(page, rowId, page.end(rowId))) {
             return true;
           }
         }
@@ -61,8 +61,8 @@ record ChangedRows(TableContents contents, long snapshot, RowTest test) {
     return false;
   }
 
-  private boolean passes(RowPage page, long rowId) {
+  private boolean passes(RowPage page, long rowId, long timestamp) {
     RowBlock block = page.block(rowId);
-    return block == null || test.test(block, page.offset(rowId));
+    return block == null || test.test(block, page.offset(rowId), timestamp);
   }
 }

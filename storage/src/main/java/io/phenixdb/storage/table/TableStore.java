@@ -238,8 +238,8 @@ public final class TableStore {
   /** Looks at a row. */
   @FunctionalInterface
   public interface RowTest {
-    /** Whether the row at a position of a block is wanted. */
-    boolean test(RowBlock block, int offset);
+    /** Whether the row at a position of a block, which a commit began or ended, is wanted. */
+    boolean test(RowBlock block, int offset, long commitTimestamp);
   }
 
   /** The indexes over keys. */

@@ -72,7 +72,7 @@ public interface BranchOperations {
   @MethodId(1688985060)
   void configure(Settings settings);
 
-  /** As {@link Transaction#startStatement} at READ COMMITTED. */
+  /** Moves to the snapshot of a statement. It is an older one when a routine returns. */
   @Pipelined
   @MethodId(-2105721558)
   void startStatement(Snapshot snapshot);

@@ -54,6 +54,7 @@ public final class Branches {
   private volatile List<Branch> begun = List.of();
 
   private DatabaseState.Published snapshot;
+  private final SnapshotStack stack = new SnapshotStack(this::snapshot, this::moveAllTo);
   private long firstSnapshot;
   private Settings settings;
   private long id;
@@ -249,11 +250,40 @@ public final class Branches {
     checkActive();
     recordReads();
     if (mode.isolation().hasStatementSnapshots()) {
-      DatabaseState.Published newest = access.snapshot(0);
-      validation.accept(newest.catalog());
-      moveTo(newest);
-      begun.forEach(branch -> branch.operations().startStatement(Snapshot.of(newest)));
+      moveToNewest(validation);
     }
+  }
+
+  /** As {@link Transaction#renewSnapshot}, with the validation of {@link #startStatement}. */
+  public void renewSnapshot(Consumer<CatalogVersion> validation) {
+    checkActive();
+    moveToNewest(validation);
+    firstSnapshot = snapshot.timestamp();
+  }
+
+  private void moveToNewest(Consumer<CatalogVersion> validation) {
+    DatabaseState.Published newest = access.snapshot(0);
+    validation.accept(newest.catalog());
+    moveAllTo(newest);
+  }
+
+  /** The pin protects a saved snapshot on all shards, as it does for a branch that begins late. */
+  private void moveAllTo(DatabaseState.Published other) {
+    snapshot = other;
+    if (stack.isEmpty()) {
+      pin.moveTo(other.timestamp());
+    }
+    begun.forEach(branch -> branch.operations().startStatement(Snapshot.of(other)));
+  }
+
+  /** As {@link Transaction#saveSnapshot}. */
+  public void saveSnapshot() {
+    stack.save();
+  }
+
+  /** As {@link Transaction#restoreSnapshot}. */
+  public void restoreSnapshot() {
+    stack.restore();
   }
 
   /** Records what the statement that has ended has fetched, if a graph learns from it. */
@@ -343,7 +373,7 @@ public final class Branches {
   /** As {@link Transaction#completeStatement}. */
   public void completeStatement(int position) {
     checkActive();
-    new StatementChecks(this).complete(positionsAt(position));
+    stack.atNewest(() -> new StatementChecks(this).complete(positionsAt(position)));
   }
 
   /**
@@ -357,6 +387,7 @@ public final class Branches {
     checkActive();
     try {
       recordReads();
+      stack.catchUp();
       begun.stream()
           .filter(branch -> branch.status().constrained())
           .forEach(branch -> branch.operations().checkDeferred());

@@ -264,6 +264,9 @@ public final class CommitSequencer {
             durable,
             staged.room());
     flight.distributed = distributed;
+    if (staged.transaction().serial() instanceof SerialOrder.Member member) {
+      member.commitsAt(flight.timestamp, flight.done);
+    }
     add(flight);
     // Where the log takes no time it is applied by now, and the next commit finds it in the tables.
     if (!isSettled(flight)) {

@@ -151,13 +151,17 @@ final class CommitValidator {
       new StaleSpans(transaction).committing(tableId -> contended(tableId, transaction));
     }
     lockRules.check(transaction);
-    transaction
-        .reads()
-        .forEach((tableId, reads) -> {
-          if (contended(tableId, transaction) && changed(tableId, reads, transaction)) {
-            throw conflict("what it has read");
-          }
-        });
+    if (transaction.serial() instanceof SerialOrder.Member member) {
+      member.validate();
+    } else {
+      transaction
+          .reads()
+          .forEach((tableId, reads) -> {
+            if (contended(tableId, transaction) && changed(tableId, reads, transaction)) {
+              throw conflict("what it has read");
+            }
+          });
+    }
     for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (own.untouched() || table == null) {
@@ -218,9 +222,11 @@ final class CommitValidator {
   /** Whether others have changed what a serializable transaction has read. */
   private boolean changed(long tableId, TableReads reads, EngineTransaction transaction) {
     TableStore store = state.table(tableId);
+    reads.refresh();
     return reads.everything()
         || store == null
-        || store.anyChangeSince(transaction.firstSnapshot(), reads::contains);
+        || store.anyChangeSince(
+            transaction.firstSnapshot(), (block, offset, _) -> reads.contains(block, offset));
   }
 
   static DatabaseException conflict(String what) {

@@ -69,7 +69,8 @@ final class EngineTransaction implements Transaction, RowSource {
   private final RowChanges changes;
   private final PrivateIndexes privateIndexes;
   private final ReadTraces traces;
-  private long firstSnapshot;
+  private final TransactionSnapshot snapshot;
+  private SerialOrder.@Nullable Member serial;
   private Durability durability;
   private boolean foreignKeys = true;
   private ConstraintModes constraintModes = ConstraintModes.DECLARED;
@@ -98,7 +99,7 @@ final class EngineTransaction implements Transaction, RowSource {
     this.pin = pin;
     this.writes = new WriteSet(catalog, state.hotBudget(), system.files());
     this.sequences = new TransactionSequences(writes, state);
-    this.firstSnapshot = pin.snapshot();
+    this.snapshot = new TransactionSnapshot(this, pin);
     this.locks = locks;
     this.changes = new RowChanges(this, system, writes, locks);
     this.readers = new TransactionReaders(this, state);
@@ -110,7 +111,7 @@ final class EngineTransaction implements Transaction, RowSource {
   /** Makes it a branch of a distributed transaction, which began at a snapshot. */
   void becomeBranch(long begunAt) {
     branch = true;
-    firstSnapshot = begunAt;
+    snapshot.setFirst(begunAt);
   }
 
   /** Where its constraints look for rows. */
@@ -162,7 +163,7 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public long snapshotTimestamp() {
-    return pin.snapshot();
+    return snapshot.timestamp();
   }
 
   @Override
@@ -240,7 +241,20 @@ final class EngineTransaction implements Transaction, RowSource {
 
   /** The snapshot of the first statement: whatever was committed later may be in conflict. */
   long firstSnapshot() {
-    return firstSnapshot;
+    return snapshot.first();
+  }
+
+  TransactionSnapshot snapshot() {
+    return snapshot;
+  }
+
+  /** Its place among the serializable transactions, if they are tracked. */
+  SerialOrder.@Nullable Member serial() {
+    return serial;
+  }
+
+  void setSerial(SerialOrder.Member member) {
+    serial = member;
   }
 
   WriteSet writeSet() {
@@ -262,11 +276,24 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   void checkActive() {
+    checkOpen();
+    snapshot.resume();
+  }
+
+  private void checkOpen() {
     if (ended) {
       throw new DatabaseException(
           SqlState.INVALID_TRANSACTION_STATE, "transaction " + id + " has ended; begin a new one");
     }
     system.checkOpen();
+  }
+
+  private void beforeWrite(TableDefinition table) {
+    checkWritable();
+    snapshot.requireWritable(table);
+    if (serial != null) {
+      serial.markWriter();
+    }
   }
 
   void checkWritable() {
@@ -291,16 +318,62 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void startAgain() {
-    DatabaseState.Published newest = system.newestUnsharded();
-    pin.moveTo(newest.timestamp());
-    startAgain(newest.catalog());
+    checkActive();
+    newSnapshot(() -> {
+      DatabaseState.Published newest = system.newestUnsharded();
+      pin.moveTo(newest.timestamp());
+      startAgain(newest.catalog());
+    });
+  }
+
+  private void newSnapshot(Runnable take) {
+    if (serial == null) {
+      take.run();
+    } else {
+      serial.startAgain(take);
+    }
+  }
+
+  @Override
+  public void renewSnapshot() {
+    checkActive();
+    reads.clear();
+    newSnapshot(snapshot::renew);
+  }
+
+  @Override
+  public void saveSnapshot() {
+    checkActive();
+    snapshot.stack().save();
+  }
+
+  @Override
+  public void restoreSnapshot() {
+    snapshot.stack().restore();
+  }
+
+  @Override
+  public void releaseSnapshot() {
+    if (isolation.hasStatementSnapshots()
+        && writes.position() == 0
+        && locks.unwritten().isEmpty()) {
+      privateIndexes.close();
+      pin.suspend();
+    }
+  }
+
+  @Override
+  public void checkSerializable() {
+    if (serial != null && !writes.isEmpty()) {
+      serial.checkEarly();
+    }
   }
 
   @Override
   public void adoptSnapshot(long timestamp, Catalog catalog) {
     checkActive();
     state.snapshots().rewind(pin, timestamp);
-    startAgain((CatalogVersion) catalog);
+    newSnapshot(() -> startAgain((CatalogVersion) catalog));
   }
 
   @Override
@@ -314,7 +387,7 @@ final class EngineTransaction implements Transaction, RowSource {
     rollbackTo(0);
     reads.clear();
     locks.unwritten().clear();
-    firstSnapshot = pin.snapshot();
+    snapshot.reset();
     writes.startAgain(newest);
   }
 
@@ -323,16 +396,13 @@ final class EngineTransaction implements Transaction, RowSource {
     checkActive();
     traces.endStatement();
     if (isolation.hasStatementSnapshots()) {
-      DatabaseState.Published newest = system.newestUnsharded();
-      requireNoLostRace();
-      pin.moveTo(newest.timestamp());
-      continueWith(newest.catalog());
+      snapshot.renew();
     }
   }
 
   /** Called before the snapshot moves, so that a lost row cannot be won by asking once more. */
   void requireNoLostRace() {
-    changes.requireEndedStanding(pin.snapshot());
+    changes.requireEndedStanding(snapshot.timestamp());
     system.sequencer().lockRules().check(this);
   }
 
@@ -458,19 +528,19 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
-    checkWritable();
+    beforeWrite(table);
     return changes.insert(table, rows);
   }
 
   @Override
   public void delete(TableDefinition table, long[] rowIds, int count) {
-    checkWritable();
+    beforeWrite(table);
     changes.delete(table, rowIds, count);
   }
 
   @Override
   public long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
-    checkWritable();
+    beforeWrite(table);
     return changes.update(table, rowIds, rows, changed);
   }
 
@@ -619,8 +689,9 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public void rollbackTo(int position) {
-    checkActive();
+    checkOpen();
     writes.rollbackTo(position);
+    snapshot.rollbackTo(position);
     readers.clear();
     privateIndexes.close();
     participation.rollbackTo(position);
@@ -640,6 +711,10 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void completeStatement(int position) {
     checkActive();
+    snapshot.atNewest(() -> checkRows(position));
+  }
+
+  private void checkRows(int position) {
     if (foreignKeys) {
       new ForeignKeys(this).complete(position);
     }
@@ -649,7 +724,8 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public long commit(CommitWait wait) {
-    checkActive();
+    checkOpen();
+    snapshot.catchUp();
     if (!participation.exists()) {
       return commitOwn(wait);
     }
@@ -670,13 +746,16 @@ final class EngineTransaction implements Transaction, RowSource {
 
   private long commitOwn(CommitWait wait) {
     if (writes.isEmpty()) {
-      long snapshot = snapshotTimestamp();
-      state.namedCommits().add(id, snapshot);
+      if (serial != null && serial.wasOvertaken()) {
+        rollback();
+        throw SerialOrder.conflict();
+      }
+      state.namedCommits().add(id, snapshotTimestamp());
       end();
       if (recorded) {
         system.countCommit();
       }
-      return snapshot;
+      return snapshotTimestamp();
     }
     try {
       checkDeferred();
@@ -699,6 +778,9 @@ final class EngineTransaction implements Transaction, RowSource {
       return;
     }
     ended = true;
+    if (serial != null) {
+      serial.end();
+    }
     locks.release();
     traces.end();
     writes.releaseMemory();

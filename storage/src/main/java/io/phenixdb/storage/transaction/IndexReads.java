@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The ranges of one index that a serializable transaction has read. Confined like its owner. */
 final class IndexReads {
@@ -23,6 +24,9 @@ final class IndexReads {
   private final Deque<KeyCursor> cursors = new ArrayDeque<>();
   private List<KeyRange> ranges = new ArrayList<>();
 
+  /** The union of the ranges and of what the cursors have read, or null if it is out of date. */
+  private @Nullable List<KeyRange> read;
+
   IndexReads(IndexColumns columns, KeyCursor first) {
     this.columns = columns;
     cursors.add(first);
@@ -33,6 +37,7 @@ final class IndexReads {
   }
 
   void add(KeyCursor cursor) {
+    refresh();
     cursors.add(cursor);
     if (cursors.size() > MAX_CURSORS) {
       ranges.addAll(cursors.remove().ranges());
@@ -42,16 +47,33 @@ final class IndexReads {
     }
   }
 
-  /** Whether a row has a key that was read. Called once the transaction reads no more. */
-  boolean contains(RowBlock block, int offset, KeyEncoder encoder) {
-    if (!cursors.isEmpty()) {
-      cursors.forEach(cursor -> ranges.addAll(cursor.rangesRead()));
-      cursors.clear();
-      ranges = KeyRange.union(ranges);
+  /** Makes {@link #contains} include what cursors have read since its last call. */
+  void refresh() {
+    read = null;
+  }
+
+  /** Releases the cursors of a transaction that reads no more, and returns the number of ranges. */
+  int seal() {
+    refresh();
+    ranges = read();
+    cursors.clear();
+    return ranges.size();
+  }
+
+  private List<KeyRange> read() {
+    if (read == null) {
+      List<KeyRange> all = new ArrayList<>(ranges);
+      cursors.forEach(cursor -> all.addAll(cursor.rangesRead()));
+      read = KeyRange.union(all);
     }
+    return read;
+  }
+
+  /** Whether a row has a key that was read. */
+  boolean contains(RowBlock block, int offset, KeyEncoder encoder) {
     ColumnVector[] key = columns.readRow(block, offset);
     for (int i = columns.keyCount(key, 0) - 1; i >= 0; i--) {
-      if (KeyRange.contains(ranges, columns.encode(key, 0, i, encoder))) {
+      if (KeyRange.contains(read(), columns.encode(key, 0, i, encoder))) {
         return true;
       }
     }

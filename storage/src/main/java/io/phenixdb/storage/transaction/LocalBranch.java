@@ -157,10 +157,7 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public void startStatement(Snapshot snapshot) {
-    CatalogVersion catalog = snapshots.await(snapshot);
-    local.requireNoLostRace();
-    pin.moveTo(snapshot.timestamp());
-    local.continueWith(catalog);
+    local.snapshot().startStatement(snapshot.timestamp(), snapshots.await(snapshot));
   }
 
   @Override

@@ -24,11 +24,15 @@ final class TableReads {
   /** Ranges that are told apart; with more of them the whole table counts as read. */
   private static final int MAX_RANGES = 256;
 
+  /** Keys and index ranges that are told apart after the transaction has ended. */
+  private static final int MAX_RETAINED = 1_024;
+
   private final List<KeyReads> keys = new ArrayList<>();
   private final List<List<Bound>> ranges = new ArrayList<>();
   private final List<IndexReads> indexes = new ArrayList<>();
   private final KeyEncoder encoder = new KeyEncoder();
   private boolean everything;
+  private long keyCount;
 
   /** Keys read through one list of columns. */
   private record KeyReads(IndexColumns columns, HashIndex values) {}
@@ -51,6 +55,7 @@ final class TableReads {
   void addKey(TableDefinition table, List<Integer> ordinals, ColumnVector[] key, int row) {
     if (!everything) {
       keyReads(table, ordinals).values.add(key, row, encoder, 1);
+      keyCount++;
     }
   }
 
@@ -89,6 +94,18 @@ final class TableReads {
           conjunction.stream()
               .map(range -> new Bound(table.columns().get(range.column()), range))
               .toList());
+    }
+  }
+
+  /** Makes {@link #contains} include what cursors have read since its last call. */
+  void refresh() {
+    indexes.forEach(IndexReads::refresh);
+  }
+
+  /** Bounds its memory, so that it can outlive the transaction. */
+  void seal() {
+    if (keyCount + indexes.stream().mapToLong(IndexReads::seal).sum() > MAX_RETAINED) {
+      addAll();
     }
   }
 

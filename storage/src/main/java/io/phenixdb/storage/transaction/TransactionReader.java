@@ -132,6 +132,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public BatchCursor scan(ScanRequest request, ScanStatistics statistics) {
     transaction.checkActive();
+    transaction.snapshot().requireReadable(table);
     requireNotDropped();
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
     TableWriteSet own = own();
@@ -349,6 +350,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public long[] lookupAll(LookupIndex index, Batch keyRows, int row) {
     transaction.checkActive();
+    transaction.snapshot().requireReadable(table);
     KeyProbe probe = probe(index);
     ColumnVector[] key = columns(keyRows);
     if (!(index instanceof EdgeEnd end)) {
@@ -371,6 +373,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
     transaction.checkActive();
+    transaction.snapshot().requireReadable(table);
     KeyProbe probe = probe(index);
     KeyIndex committed = committedIndex(probe);
     TableWriteSet own = own();

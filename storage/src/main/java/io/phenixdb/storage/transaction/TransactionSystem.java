@@ -32,6 +32,7 @@ public final class TransactionSystem {
   private final CommitSequencer sequencer;
   private final DerivedIndexFactory factory;
   private final LockTable locks = new LockTable();
+  private final SerialOrder serialOrder = new SerialOrder();
   private final Durability durability;
   private final TransactionIds ids;
   private final AtomicLong nextObjectId;
@@ -138,8 +139,18 @@ public final class TransactionSystem {
       return Objects.requireNonNull(standby == null ? coordinator : standby)
           .begin(isolation, readOnly, recorded);
     }
-    return begin(
-        new EngineTransaction.Options(ids.next(), isolation, readOnly, recorded), pin, catalog);
+    EngineTransaction transaction =
+        begin(
+            new EngineTransaction.Options(ids.next(), isolation, readOnly, recorded), pin, catalog);
+    if (isolation == IsolationLevel.SERIALIZABLE && !sequencer.log().isShared()) {
+      try {
+        serialOrder.join(transaction);
+      } catch (RuntimeException e) {
+        transaction.end();
+        throw e;
+      }
+    }
+    return transaction;
   }
 
   EngineTransaction begin(

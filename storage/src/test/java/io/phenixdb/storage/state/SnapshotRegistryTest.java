@@ -57,4 +57,21 @@ final class SnapshotRegistryTest {
     snapshots.runDeferred();
     assertTrue(released.get());
   }
+
+  @Test
+  void aSuspendedPinProtectsNothingUntilItResumes() {
+    SnapshotRegistry registry = new SnapshotRegistry();
+    SnapshotRegistry.Pin pin = registry.pin(() -> 10);
+    AtomicInteger released = new AtomicInteger();
+    registry.whenUnpinned(released::incrementAndGet);
+    pin.suspend();
+    assertEquals(99, registry.oldest(99));
+
+    registry.resume(pin);
+    pin.moveTo(20);
+    registry.whenUnpinned(released::incrementAndGet);
+    registry.runDeferred();
+    assertEquals(20, registry.oldest(99));
+    assertEquals(1, released.get());
+  }
 }

@@ -1,0 +1,54 @@
+package io.phenixdb.executor.connection;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The results of a session's transactions whose rows have not all been read. Confined to the
+ * session.
+ */
+final class OpenResults {
+  private final List<TransactionBound> bound = new ArrayList<>();
+
+  /** Results that have outlived their transactions. */
+  private final List<TransactionBound> held = new ArrayList<>();
+
+  /** A result that reads in a transaction. */
+  interface TransactionBound {
+    /** The transaction is about to commit: reads what it still needs. */
+    void transactionCommits();
+
+    /** The transaction was rolled back, or the session ends: it ends too. */
+    void transactionEnded();
+  }
+
+  void bind(TransactionBound result) {
+    bound.add(result);
+  }
+
+  void unbind(TransactionBound result) {
+    if (!bound.remove(result)) {
+      held.remove(result);
+    }
+  }
+
+  void beforeCommit() {
+    List.copyOf(bound).forEach(TransactionBound::transactionCommits);
+  }
+
+  void afterCommit() {
+    held.addAll(bound);
+    bound.clear();
+  }
+
+  /** Ends the results that no commit has kept. */
+  void endTransaction() {
+    List<TransactionBound> ending = List.copyOf(bound);
+    bound.clear();
+    ending.forEach(TransactionBound::transactionEnded);
+  }
+
+  void endSession() {
+    List.copyOf(held).forEach(TransactionBound::transactionEnded);
+  }
+}

@@ -1,0 +1,143 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.state.DatabaseState.Published;
+import io.phenixdb.storage.state.SnapshotRegistry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The snapshot of a transaction on one shard, and all its moves. Confined to the transaction's
+ * thread.
+ */
+final class TransactionSnapshot {
+  private final EngineTransaction transaction;
+  private final SnapshotRegistry.Pin pin;
+
+  /** Ahead of the pin while a routine runs. */
+  private long timestamp;
+
+  private long first;
+
+  /** Null until a routine is called. */
+  private @Nullable SnapshotStack stack;
+
+  /** Null until the snapshot has moved back. */
+  private @Nullable NestedWrites nested;
+
+  TransactionSnapshot(EngineTransaction transaction, SnapshotRegistry.Pin pin) {
+    this.transaction = transaction;
+    this.pin = pin;
+    this.timestamp = pin.snapshot();
+    this.first = timestamp;
+  }
+
+  long timestamp() {
+    return timestamp;
+  }
+
+  /** The snapshot of the first query. */
+  long first() {
+    return first;
+  }
+
+  void setFirst(long snapshot) {
+    first = snapshot;
+  }
+
+  /** Begins again where the pin is. */
+  void reset() {
+    timestamp = pin.snapshot();
+    first = timestamp;
+    nested = null;
+  }
+
+  /** Takes the newest snapshot of a database without shards. */
+  void renew() {
+    Published newest = transaction.system().newestUnsharded();
+    startStatement(newest.timestamp(), newest.catalog());
+  }
+
+  /** Moves to the snapshot of a statement. For a branch, that may be an outer statement's. */
+  void startStatement(long snapshot, CatalogVersion catalog) {
+    // The check takes time by the size of the write set, so a trigger must not repeat it for each
+    // row.
+    if (snapshot > timestamp && !isSaved() && (nested == null || !nested.isAheadOf(timestamp))) {
+      transaction.requireNoLostRace();
+    }
+    moveTo(snapshot, catalog);
+    if (!transaction.isolation().hasStatementSnapshots()) {
+      first = snapshot;
+    }
+  }
+
+  private boolean isSaved() {
+    return stack != null && !stack.isEmpty();
+  }
+
+  private void moveTo(long snapshot, CatalogVersion catalog) {
+    if (snapshot < timestamp) {
+      if (nested == null) {
+        nested = new NestedWrites(transaction.writeSet(), transaction.system().state());
+      }
+      nested.leave(timestamp);
+    }
+    transaction.continueWith(catalog);
+    timestamp = snapshot;
+    if (!isSaved()) {
+      pin.moveTo(snapshot);
+    }
+  }
+
+  SnapshotStack stack() {
+    if (stack == null) {
+      stack =
+          new SnapshotStack(
+              () -> new Published(timestamp, transaction.writeSet().base()),
+              other -> moveTo(other.timestamp(), other.catalog()));
+    }
+    return stack;
+  }
+
+  /** As {@link SnapshotStack#catchUp}. */
+  void catchUp() {
+    if (stack != null) {
+      stack.catchUp();
+    }
+  }
+
+  /** As {@link SnapshotStack#atNewest}. */
+  void atNewest(Runnable check) {
+    if (stack == null) {
+      check.run();
+    } else {
+      stack.atNewest(check);
+    }
+  }
+
+  /** Takes a new snapshot if the last one was released. */
+  void resume() {
+    if (pin.isSuspended()) {
+      transaction.system().state().snapshots().resume(pin);
+      renew();
+    }
+  }
+
+  void rollbackTo(int position) {
+    if (nested != null) {
+      nested.rollbackTo(position);
+    }
+  }
+
+  void requireReadable(TableDefinition table) {
+    if (nested != null) {
+      nested.requireReadable(table, timestamp);
+    }
+  }
+
+  void requireWritable(TableDefinition table) {
+    if (nested != null) {
+      nested.requireWritable(table, timestamp);
+    }
+  }
+}
