@@ -81,6 +81,7 @@ final class Round {
     compareSharedPlans(plain);
     inSegments(plain);
     comparePairs(plain);
+    compareSingles(plain);
     create(
         sharded,
         type.sql().matches("JSON.*|VECTOR\\(.*|.*\\[]") || random.nextInt(3) == 0
@@ -144,9 +145,24 @@ final class Round {
     ranges.forEach(query -> check("two values", query, client.ask(query.sql(), query.values())));
   }
 
+  /** Each column has one value or none, which is the extreme case for its encoding. */
+  private void compareSingles(Client client) throws SQLException {
+    client.run(
+        IntStream.rangeClosed(0, pool.size())
+            .mapToObj(i -> "v" + i + " " + type)
+            .collect(Collectors.joining(", ", "CREATE TABLE single (", ")")),
+        pool.stream()
+            .map(Value::quote)
+            .collect(Collectors.joining(", ", "INSERT INTO single VALUES (NULL, ", ")")));
+    Query all = new Query("SELECT * FROM single", List.of());
+    expected.put(all, client.ask(all.sql()));
+    client.run("ALTER TABLE single SET TIER " + (random.nextBoolean() ? "WARM" : "COLD"));
+    check("one value", all, client.ask(all.sql()));
+  }
+
   private void create(Client client, String distribution) throws SQLException {
     client.run(
-        "DROP TABLE IF EXISTS t, pool, pair",
+        "DROP TABLE IF EXISTS t, pool, pair, single",
         "CREATE TABLE pool (id INT, v " + type + ")",
         "CREATE TABLE t (id INT, v " + type + ")" + distribution,
         IntStream.range(0, pool.size())

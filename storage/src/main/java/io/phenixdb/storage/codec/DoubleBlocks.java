@@ -61,6 +61,10 @@ final class DoubleBlocks {
    * @param bits of the doubles
    */
   static void write(long[] bits, int count, ByteWriter out) {
+    if (count == 0) { // The elements of arrays that are all empty or NULL
+      LongBlocks.write(bits, count, out);
+      return;
+    }
     ByteWriter best = new ByteWriter(64);
     if (!writeDecimals(bits, count, best) || best.size() > MANY_DIGITS_BYTES * count) {
       ByteWriter halves = new ByteWriter(64);

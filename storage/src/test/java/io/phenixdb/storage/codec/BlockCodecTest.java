@@ -250,6 +250,21 @@ class BlockCodecTest {
   }
 
   @Test
+  void arraysWithoutElementsComeBack() {
+    for (DataType element : TYPES) {
+      DataType type = DataType.array(element);
+      ColumnBuilder arrays = new ColumnBuilder(type);
+      arrays.appendNull();
+      arrays.endArray();
+      ColumnVector read =
+          BlockCodec.decode(
+              ByteBuffer.wrap(BlockCodec.encode(arrays.build(), false)), type, 2, "x");
+      assertEquals(List.of(true, false), List.of(read.isNull(0), read.isNull(1)));
+      assertEquals(0, ((ArrayColumn) read).elements().size());
+    }
+  }
+
+  @Test
   void damagedBlocksAreRefusedOrDecodedButNeverCrash() {
     for (DataType type : TYPES) {
       for (int round = 0; round < 300; round++) {
