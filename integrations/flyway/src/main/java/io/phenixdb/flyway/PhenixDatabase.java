@@ -1,14 +1,21 @@
 package io.phenixdb.flyway;
 
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Database;
 import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 
 /** What Flyway asks of a database: a migration and its entry in the history are one transaction. */
 final class PhenixDatabase extends Database<PhenixConnection> {
+  /** The connections that were switched from the default level to READ COMMITTED. */
+  private final List<Connection> switched = new ArrayList<>();
+
   PhenixDatabase(
       Configuration configuration,
       JdbcConnectionFactory connections,
@@ -16,9 +23,37 @@ final class PhenixDatabase extends Database<PhenixConnection> {
     super(configuration, connections, interceptor);
   }
 
+  /**
+   * At READ COMMITTED, a migration that updates rows waits for the application instead of failing.
+   */
   @Override
   protected PhenixConnection doGetConnection(Connection connection) {
-    return new PhenixConnection(this, connection);
+    PhenixConnection opened = new PhenixConnection(this, connection);
+    try {
+      if (connection.getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ) {
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        switched.add(connection);
+      }
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to set the isolation level", e);
+    }
+    return opened;
+  }
+
+  /** The connections may return to the application's pool. */
+  @Override
+  public void close() {
+    try {
+      for (Connection connection : switched) {
+        if (!connection.isClosed()) {
+          connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        }
+      }
+    } catch (SQLException e) {
+      throw new FlywaySqlException("Unable to restore the isolation level", e);
+    } finally {
+      super.close();
+    }
   }
 
   @Override

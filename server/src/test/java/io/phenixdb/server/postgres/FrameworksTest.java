@@ -49,6 +49,16 @@ class FrameworksTest {
   }
 
   @Test
+  void djangoMigratesUnderLoadWithoutAFailedRequest() throws Exception {
+    assertEquals(
+        "20 [] True",
+        run(
+            "django-under-load.py",
+            Programs.python("django.db.models.fields.generated, psycopg"),
+            "-"));
+  }
+
+  @Test
   void activeRecordMigratesUpAndDown() throws Exception {
     Programs.need("ActiveRecord", "ruby", "-e", "require 'active_record'; require 'pg'");
     assertEquals(
