@@ -231,9 +231,11 @@ RowLock.Mode LockedRows(Span s, List<SqlIdentifier> names) :
     (
         <UPDATE>
     |
-        <NO> <KEY> <UPDATE>
+        <NO> <KEY> <UPDATE> { strength = RowLock.Strength.NO_KEY_UPDATE; }
     |
-        [ <KEY> ] ShareWord() { strength = RowLock.Strength.SHARE; }
+        <KEY> ShareWord() { strength = RowLock.Strength.KEY_SHARE; }
+    |
+        ShareWord() { strength = RowLock.Strength.SHARE; }
     )
     [
         <OF> name = CompoundIdentifier() { names.add(name); }

@@ -16,7 +16,6 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.parser.CancelPoint;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.Transaction;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class StatementExecutor {
   /** How often a statement of an open transaction runs before it gives up. */
   private static final int MAX_RUNS = 1_000;
-
-  /** How often a duplicate key of an INSERT ... ON CONFLICT may come of a lost race. */
-  private static final int MAX_DUPLICATES = 3;
 
   /** After so many lost races a statement pauses the moves of rows between shards. */
   private static final int RUNS_DURING_MOVES = 2;
@@ -92,9 +88,7 @@ final class StatementExecutor {
       if (!races(plan)) {
         return statement.get();
       }
-      return ownTransaction
-          ? racingAlone(plan, cancellation, statement)
-          : racingWithin(plan, statement);
+      return ownTransaction ? racingAlone(plan, cancellation, statement) : racingWithin(statement);
     } catch (DatabaseException failure) {
       transactions.failed(failure);
       throw failure;
@@ -116,13 +110,13 @@ final class StatementExecutor {
   }
 
   /** A step of the open transaction. */
-  private <T> T racingWithin(PreparedPlan plan, Supplier<T> statement) {
-    Predicate<DatabaseException> lostRace = lostRace(plan);
+  private <T> T racingWithin(Supplier<T> statement) {
+
     for (int run = 1; ; run++) {
       try {
         return statement.get();
       } catch (DatabaseException failure) {
-        if (run == MAX_RUNS || !lostRace.test(failure) || !transactions.startAgain()) {
+        if (run == MAX_RUNS || !lostRace(failure) || !transactions.startAgain()) {
           throw failure;
         }
       }
@@ -134,7 +128,7 @@ final class StatementExecutor {
     try {
       return statement.get();
     } catch (DatabaseException failure) {
-      Predicate<DatabaseException> lostRace = lostRace(plan).or(StatementExecutor::isDeadlock);
+      Predicate<DatabaseException> lostRace = each -> lostRace(each) || isDeadlock(each);
       if (!lostRace.test(failure)) {
         throw failure;
       }
@@ -157,31 +151,9 @@ final class StatementExecutor {
     return failure.state() == SqlState.DEADLOCK_DETECTED;
   }
 
-  /**
-   * Whether another transaction was quicker. A duplicate key is a lost race too where the statement
-   * says what to do with the row that has it; when it comes twice more, it is of another key.
-   */
-  private static Predicate<DatabaseException> lostRace(PreparedPlan plan) {
-    boolean upsert =
-        plan.body() instanceof ModificationBody body
-            && resolvesConflicts(body.modification().plan());
-    int[] duplicates = new int[1];
-    return failure ->
-        failure.state() == SqlState.SERIALIZATION_FAILURE
-            || (upsert
-                && failure.state() == SqlState.UNIQUE_VIOLATION
-                && ++duplicates[0] <= MAX_DUPLICATES);
-  }
-
-  private static boolean resolvesConflicts(ModifyPlan plan) {
-    return switch (plan) {
-      case ModifyPlan.Insert insert -> insert.onConflict() != null;
-      case ModifyPlan.OfTable other -> false;
-
-      case ModifyPlan.WithModifications all ->
-          all.inputs().stream()
-              .anyMatch(part -> part instanceof ModifyPlan inner && resolvesConflicts(inner));
-    };
+  /** Whether another transaction was quicker. */
+  private static boolean lostRace(DatabaseException failure) {
+    return failure.state() == SqlState.SERIALIZATION_FAILURE;
   }
 
   private Result executeOnce(

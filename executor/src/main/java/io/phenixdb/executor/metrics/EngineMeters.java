@@ -40,6 +40,12 @@ public final class EngineMeters {
         "Transactions that lost against a concurrent one",
         EngineMetrics::conflicts);
     counter(
+        registry,
+        engine,
+        "phenix.validation.failures",
+        "Commits that were rejected for a conflict that no lock had prevented",
+        EngineMetrics::rejectedCommits);
+    counter(
         registry, engine, "phenix.wal.bytes", "Bytes written to the log", EngineMetrics::walBytes);
     counter(registry, engine, "phenix.wal.syncs", "Syncs of the log", EngineMetrics::walSyncs);
     counter(registry, engine, "phenix.rows.inserted", "Rows inserted", EngineMetrics::rowsInserted);

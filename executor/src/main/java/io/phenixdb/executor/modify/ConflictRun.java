@@ -14,6 +14,7 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.DuplicateAction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -57,6 +58,12 @@ final class ConflictRun {
   /** Inserts, updates or skips each row; returns how many were inserted or updated. */
   long add(Batch rows) {
     evaluators.checkPolicies(rows, Rule.INSERT_POLICY, context);
+    DuplicateAction action = rule.update() == null ? DuplicateAction.SKIP : DuplicateAction.UPDATE;
+    for (int key = 0; key < table.keyCount(); key++) {
+      if (rule.key() < 0 || rule.key() == key) {
+        context.transaction().lockKeys(table, key, keyColumns(key, rows), action);
+      }
+    }
     return rule.update() == null ? insertNew(rows) : upsert(rows, rule.update());
   }
 
@@ -94,17 +101,17 @@ final class ConflictRun {
    *     statement will find that row when it runs again; 23505 for a key that it does not look at
    */
   private long[] insert(Batch fresh) {
-    try {
-      return writer.insert(table, fresh);
-    } catch (DatabaseException failure) {
-      if (failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)) {
-        throw failure;
-      }
-      throw new DatabaseException(
-          SqlState.SERIALIZATION_FAILURE,
-          failure.getMessage() + ", since another transaction has just inserted it; run it again",
-          failure);
-    }
+    return writer.insert(
+        table,
+        fresh,
+        failure ->
+            failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)
+                ? failure
+                : new DatabaseException(
+                    SqlState.SERIALIZATION_FAILURE,
+                    failure.getMessage()
+                        + ", since another transaction has just inserted it; run it again",
+                    failure));
   }
 
   private boolean seesDuplicate(Batch rows) {

@@ -5,11 +5,13 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,12 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
     changes.add(() -> transaction.insert(table, rows));
+    return NONE;
+  }
+
+  @Override
+  public long[] insert(TableDefinition table, Batch rows, UnaryOperator<DatabaseException> errors) {
+    changes.add(() -> transaction.insert(table, rows, errors));
     return NONE;
   }
 

@@ -8,28 +8,17 @@ import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.ScanStatistics;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SELECT ... FOR UPDATE: locks rows and writes them as they are, so that whoever has read them
- * before conflicts. FOR SHARE locks them for sharing and writes nothing. Reads no further than it
+ * SELECT ... FOR UPDATE and its kin: locks rows, and writes nothing. Reads no further than it
  * locks.
  */
 public final class LockModification extends Modification {
-  private static final BitSet NOTHING = new BitSet();
 
   private final ModifyPlan.Lock plan;
   private final List<TableDefinition> tables;
@@ -52,22 +41,25 @@ public final class LockModification extends Modification {
 
   @Override
   Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
-    return new LockRun(context, output, writer);
+    return new LockRun(context, output);
   }
 
   private final class LockRun implements Run {
     private final ExecutionContext context;
     private final RowEvaluators.Output output;
-    private final RowWriter writer;
+
     private final List<Batch> locked = new ArrayList<>();
     private long left;
     private long skipped;
     private long count;
 
-    LockRun(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
+    /** The table of a row that has changed since the snapshot. */
+    private @Nullable TableDefinition changed;
+
+    LockRun(ExecutionContext context, RowEvaluators.Output output) {
       this.context = context;
       this.output = output;
-      this.writer = writer;
+
       this.left = RowCount.limit(limit, context, Long.MAX_VALUE);
       this.skipped = RowCount.offset(offset, context);
     }
@@ -108,10 +100,12 @@ public final class LockModification extends Modification {
       boolean wait = plan.locked() == ModifyPlan.Locked.WAIT;
       for (int i = 0; i < tables.size(); i++) {
         LongColumn rowIds = rowIdsOf(batch, i);
-        // After a wait the row may have changed, which the write reports.
         if (rowIds.isNull(row)
-            || context.transaction().claim(tables.get(i), rowIds.get(row), plan.strength(), wait)
-            || wait) {
+            || context.transaction().lockRow(tables.get(i), rowIds.get(row), plan.mode(), wait)) {
+          continue;
+        }
+        if (wait) {
+          changed = tables.get(i);
           continue;
         }
         if (plan.locked() == ModifyPlan.Locked.SKIP) {
@@ -124,54 +118,19 @@ public final class LockModification extends Modification {
       return true;
     }
 
-    /** Writes or shares the rows of a join. Each is taken once, however often the result has it. */
-    private void finishJoined() {
-      Map<Long, Set<Long>> seen = new HashMap<>();
-      for (Batch rows : locked) {
-        for (int i = 0; i < tables.size(); i++) {
-          TableDefinition table = tables.get(i);
-          LongColumn column = rowIdsOf(rows, i);
-          long[] rowIds =
-              IntStream.range(0, rows.size())
-                  .filter(row -> !column.isNull(row))
-                  .mapToLong(column::get)
-                  .filter(seen.computeIfAbsent(table.id(), _ -> new HashSet<>())::add)
-                  .toArray();
-          int[] all = IntStream.range(0, table.columns().size()).toArray();
-          if (rowIds.length > 0) {
-            hold(
-                table,
-                rowIds,
-                () ->
-                    context
-                        .transaction()
-                        .read(table)
-                        .fetch(rowIds, rowIds.length, all, new ScanStatistics()));
-          }
-        }
-        output.add(rows);
-      }
-    }
-
-    private void hold(TableDefinition table, long[] rowIds, Supplier<Batch> values) {
-      if (plan.strength() == LockStrength.SHARED || plan.keepsRowIds()) {
-        context.transaction().share(table, rowIds);
-      } else {
-        writer.update(table, rowIds, values.get(), NOTHING);
-      }
-    }
-
-    /** Writes once all is read: the statement must not meet its own rows. */
+    /** A changed row is reported once all are locked, so that one more run is enough. */
     @Override
     public void finish() {
-      if (!plan.joined().isEmpty()) {
-        finishJoined();
-        return;
+      if (changed != null) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "a row of table "
+                + changed.name()
+                + " was changed by a concurrent transaction; run the transaction again");
       }
       for (Batch rows : locked) {
-        Batch values = columns(rows, 1, evaluators.table().columns().size());
-        hold(evaluators.table(), rowIds(rowIdsOf(rows, 0)), () -> values);
-        output.add(values);
+        output.add(
+            plan.joined().isEmpty() ? columns(rows, 1, evaluators.table().columns().size()) : rows);
       }
     }
 

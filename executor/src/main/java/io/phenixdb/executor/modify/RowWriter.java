@@ -3,7 +3,9 @@ package io.phenixdb.executor.modify;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.BitSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Where the changes of a modification go. Confined to the statement's thread. */
@@ -11,6 +13,16 @@ interface RowWriter {
 
   /** Inserts rows; returns the ids by which the statement would find them, none if it would not. */
   long[] insert(TableDefinition table, Batch rows);
+
+  /** The same with a translation of its errors. */
+  default long[] insert(
+      TableDefinition table, Batch rows, UnaryOperator<DatabaseException> errors) {
+    try {
+      return insert(table, rows);
+    } catch (DatabaseException failure) {
+      throw errors.apply(failure);
+    }
+  }
 
   /**
    * Replaces rows.

@@ -100,6 +100,7 @@ class TransactionTest {
     run(other, "BEGIN");
     assertEquals(100, balance(other, 1)); // readers are not in the way
     run(other, "UPDATE account SET balance = 1 WHERE id = 1");
+    run(session, "UPDATE account SET balance = 2 WHERE id = 2");
     run(session, "COMMIT");
     assertState(SqlState.SERIALIZATION_FAILURE, () -> run(other, "COMMIT"));
     assertEquals(100, balance(session, 1));
@@ -175,17 +176,19 @@ class TransactionTest {
   }
 
   @Test
-  void aSharedRowConflictsWithItsWriterWhoeverCommitsFirst() {
+  void theWriterOfASharedRowLosesWhoeverCommitsFirst() {
     for (String level : List.of("READ COMMITTED", "REPEATABLE READ")) {
       for (boolean writerFirst : new boolean[] {true, false}) {
         run(session, "BEGIN ISOLATION LEVEL " + level);
         run(other, "BEGIN ISOLATION LEVEL " + level);
-        rows(session, "SELECT * FROM account WHERE id = 1 FOR KEY SHARE");
+        rows(session, "SELECT * FROM account WHERE id = 1 FOR SHARE");
         run(session, "UPDATE account SET balance = 0 WHERE id = 2");
         run(other, "UPDATE account SET balance = 0 WHERE id = 1");
-        run(writerFirst ? other : session, "COMMIT");
-        assertState(
-            SqlState.SERIALIZATION_FAILURE, () -> run(writerFirst ? session : other, "COMMIT"));
+        if (!writerFirst) {
+          session.commit();
+        }
+        assertState(SqlState.SERIALIZATION_FAILURE, other::commit);
+        session.commit();
       }
     }
     run(session, "UPDATE account SET balance = 7"); // the locks have gone with their transactions

@@ -15,7 +15,7 @@ import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.RowPolicy.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,20 +148,25 @@ final class LockPlanner {
       List<TableDefinition> joined,
       PhysicalPlan input,
       ReturningClause returning) {
+    RowLockMode mode =
+        switch (lock.strength()) {
+          case UPDATE -> RowLockMode.UPDATE;
+          case NO_KEY_UPDATE -> RowLockMode.NO_KEY_UPDATE;
+          case SHARE -> RowLockMode.SHARE;
+          case KEY_SHARE -> RowLockMode.KEY_SHARE;
+        };
     ModifyPlan plan =
         new ModifyPlan.Lock(
             table,
             input,
-            switch (lock.strength()) {
-              case UPDATE -> LockStrength.EXCLUSIVE;
-              case SHARE -> LockStrength.SHARED;
-            },
+            mode,
+            mode.strength(),
             switch (lock.waiting()) {
               case WAIT -> ModifyPlan.Locked.WAIT;
               case NOWAIT -> ModifyPlan.Locked.FAIL;
               case SKIP_LOCKED -> ModifyPlan.Locked.SKIP;
             },
-            returnsRowIds(lock),
+            true,
             count(lock.fetch()),
             count(lock.offset()),
             joined,

@@ -5,6 +5,8 @@ import io.phenixdb.planner.foreign.ForeignLogin;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.RowLockMode;
+import io.phenixdb.storage.protocol.NotSent;
 import io.phenixdb.storage.protocol.WireName;
 import java.util.List;
 import java.util.Set;
@@ -205,13 +207,12 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       implements OfTable {}
 
   /**
-   * SELECT ... FOR UPDATE or FOR SHARE: rows are written as they are, or held. Input: the row id,
-   * then one column a table column, in the order in which rows are locked.
+   * SELECT ... FOR UPDATE or FOR SHARE. Input: the row id, then one column a table column, in the
+   * order in which rows are locked.
    *
-   * @param strength EXCLUSIVE for FOR UPDATE
+   * @param strength that of the mode, for the released message layout
    * @param locked what happens at a row that another transaction has locked
-   * @param keepsRowIds whether the rows are held without being written, which would change their
-   *     ids
+   * @param keepsRowIds always true, for the released message layout
    * @param limit how many rows are locked at most: a constant or parameter, or null
    * @param offset how many rows that could be locked are left out first, or null
    * @param joined empty for one table; for a join the tables that are locked, and the input has the
@@ -221,6 +222,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
   record Lock(
       TableDefinition table,
       PhysicalPlan input,
+      @NotSent RowLockMode mode,
       LockStrength strength,
       Locked locked,
       boolean keepsRowIds,

@@ -39,10 +39,14 @@ public final class RowLock extends SyntaxNode {
 
   /** What others may still do with the row. */
   public enum Strength {
-    /** Nothing but read; FOR NO KEY UPDATE is the same. */
+    /** Nothing but read it. */
     UPDATE,
-    /** Share it, too; FOR KEY SHARE is the same. */
-    SHARE
+    /** Share its key. */
+    NO_KEY_UPDATE,
+    /** Share it. */
+    SHARE,
+    /** Share it, or update columns outside its keys. */
+    KEY_SHARE
   }
 
   /** How rows are locked. */
@@ -176,7 +180,7 @@ public final class RowLock extends SyntaxNode {
   }
 
   private static String title(Mode mode) {
-    return "FOR " + mode.strength;
+    return "FOR " + mode.strength.name().replace('_', ' ');
   }
 
   @Override

@@ -110,6 +110,7 @@ final class EngineReports {
         transactions.commits(),
         transactions.rollbacks(),
         transactions.conflicts(),
+        transactions.rejections(),
         counters.bytesWritten(),
         counters.syncs(),
         sequencer.rowsInserted(),

@@ -27,6 +27,7 @@ final class ShardReports {
         first.commits(),
         first.rollbacks(),
         sum(shards, EngineMetrics::conflicts),
+        sum(shards, EngineMetrics::rejectedCommits),
         sum(shards, EngineMetrics::walBytes),
         sum(shards, EngineMetrics::walSyncs),
         sum(shards, EngineMetrics::rowsInserted),

@@ -36,6 +36,7 @@ final class ClusterAccess implements ShardAccess {
   private Object caller = Thread.currentThread();
   private LockWait wait = LockWait.SLEEPING;
   private boolean ofOneStatement;
+  private boolean everTimed;
   private boolean committed;
   private boolean readsFollowers;
   private volatile boolean holdsLocks;
@@ -150,12 +151,14 @@ final class ClusterAccess implements ShardAccess {
 
   @Override
   public void setCaller(Object driving, LockWait waiting, boolean single) {
-    boolean changed = !driving.equals(caller) || single != ofOneStatement;
+    boolean changed =
+        !driving.equals(caller) || single != ofOneStatement || isTimed(waiting) != isTimed(wait);
     if (!driving.equals(caller)) {
       releaseName();
     }
     caller = driving;
     wait = waiting;
+    everTimed |= isTimed(waiting);
     ofOneStatement = single;
     if (changed) {
       services.values().forEach(this::tellCaller);
@@ -164,9 +167,16 @@ final class ClusterAccess implements ShardAccess {
     }
   }
 
+  private static boolean isTimed(LockWait wait) {
+    return wait instanceof LockWait.Timed timed && timed.hasTimeout();
+  }
+
   private void tellCaller(BranchService service) {
     try {
       service.setCaller(name(), ofOneStatement);
+      if (everTimed) {
+        service.operations().setWaitsTimed(isTimed(wait));
+      }
     } catch (DatabaseException lost) {
       // The branch fails at its next use.
     }

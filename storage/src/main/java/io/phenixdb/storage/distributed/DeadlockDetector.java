@@ -71,8 +71,10 @@ final class DeadlockDetector {
     Set<String> seen = new HashSet<>();
     Deque<String> ahead = new ArrayDeque<>(List.of(caller));
     while (!ahead.isEmpty()) {
-      for (String blocker : graph.getOrDefault(ahead.remove(), Set.of())) {
-        if (blocker.compareTo(caller) <= 0 && seen.add(blocker)) {
+      String waiter = ahead.remove();
+      for (String blocker : graph.getOrDefault(waiter, Set.of())) {
+        // A caller waits for itself only until its lock timeout.
+        if (!blocker.equals(waiter) && blocker.compareTo(caller) <= 0 && seen.add(blocker)) {
           ahead.add(blocker);
         }
       }

@@ -33,6 +33,19 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   private BranchCommit.@Nullable Appended appended;
   private boolean released;
 
+  /** The coordinator's way to wait. */
+  private final class Wait implements LockWait, LockWait.Timed {
+    @Override
+    public void await(CompletableFuture<Void> granted) {
+      begun().waiting().await(granted);
+    }
+
+    @Override
+    public boolean hasTimeout() {
+      return branch().areWaitsTimed();
+    }
+  }
+
   private record Begun(
       ShardParticipant participant, long term, LocalBranch branch, LockWait waiting) {}
 
@@ -99,7 +112,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   @Override
   public void setCaller(String caller, boolean ofOneStatement) {
-    transaction().setCaller(caller, begun().waiting(), ofOneStatement);
+    transaction().setCaller(caller, new Wait(), ofOneStatement);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.read.ColumnRange;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
@@ -244,9 +245,9 @@ public interface Transaction extends AutoCloseable {
    * @param rows one column a table column, in order of ordinals and in its type's layout, identity
    *     and default values already filled in
    * @return the new rows' ids, negative
-   * @throws io.phenixdb.storage.error.DatabaseException 23502, 23505 (against what is committed and
-   *     own rows at once, against concurrent commits at commit), 22000 for a wrong vector dimension
-   *     or a component that is not finite, 22001 for a value too long
+   * @throws io.phenixdb.storage.error.DatabaseException 23502, 23505 (after waiting for other
+   *     writers of the key), 22000 for a wrong vector dimension or a component that is not finite,
+   *     22001 for a value too long
    */
   @MethodId(551127257)
   long[] insert(TableDefinition table, Batch rows);
@@ -302,6 +303,36 @@ public interface Transaction extends AutoCloseable {
    */
   @MethodId(1129447559)
   void share(TableDefinition table, long[] rowIds);
+
+  /**
+   * Locks a visible row for SELECT ... FOR UPDATE and its kin. It writes nothing.
+   *
+   * @param wait whether to wait for conflicting locks
+   * @return false if the row is busy and {@code wait} is false, or if it has changed since the
+   *     snapshot
+   */
+  @MethodId(1101)
+  @Since(1)
+  default boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait) {
+    boolean locked = claim(table, rowId, mode.strength(), wait);
+    if (locked) {
+      share(table, new long[] {rowId});
+    }
+    return locked;
+  }
+
+  /**
+   * Prepares the insert of some values of a unique key, in their order. It locks each value that is
+   * free. For the others it waits for those who remove them, or locks the row that is to be
+   * updated. Of very many free values, the later ones are left to {@link #insert}.
+   *
+   * @param values one column for each column of the key
+   * @throws io.phenixdb.storage.error.DatabaseException 40001 if the snapshot is too old for the
+   *     action; the locks stay
+   */
+  @MethodId(1102)
+  @Since(1)
+  default void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {}
 
   /** Locks a table in one of the two modes that the nodes of every release know. */
   @MethodId(-1130122455)

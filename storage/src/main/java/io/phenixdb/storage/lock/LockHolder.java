@@ -17,9 +17,6 @@ public final class LockHolder implements LockTable.Entry {
   /** The tables whose fast path it has closed. Confined to the transaction's thread. */
   final List<Long> closedTables = new ArrayList<>(0);
 
-  /** Whether it has locked unique keys. Confined to the transaction's thread. */
-  boolean hasKeys;
-
   /** Locks that it has gone on without. Confined to the transaction's thread. */
   private final List<Claim> untaken = new ArrayList<>(0);
 
@@ -67,7 +64,7 @@ public final class LockHolder implements LockTable.Entry {
     return untaken;
   }
 
-  /** Marks a lock as explicit: not even a transaction of the same caller goes on without it. */
+  /** Marks a lock as explicit: it holds against transactions of the same caller too. */
   public void markExplicit(Claim claim) {
     ExplicitLocks known = explicit;
     if (known == null) {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -34,7 +33,6 @@ public final class LockTable {
   private final ReentrantLock mutex = new ReentrantLock();
   private final IntentionLocks intentions = new IntentionLocks();
   private final ManyLocks many = new ManyLocks();
-  private final AtomicInteger keyHolders = new AtomicInteger();
 
   private final WaitForGraph waits = new WaitForGraph();
   private final DeadlockLosses losses = new DeadlockLosses();
@@ -194,21 +192,23 @@ public final class LockTable {
   }
 
   /**
-   * Only the caller could end such a wait. It goes on without the lock, unless that is explicit.
-   * The caller has the mutex.
+   * Only the caller could end such a wait. It goes on without the lock, unless that is explicit and
+   * the wait has a timeout. The caller has the mutex.
    */
   private static boolean waitsForOwnCaller(
       Claim claim, Waiter waiter, LockWait wait, Request request) {
     if (request == Request.INSTANT) {
       return false;
     }
+    boolean ends = wait instanceof LockWait.Timed timed && timed.hasTimeout();
     if (request != Request.EXPLICIT
-        && waiter.queue.conflicting(waiter.holder, waiter.mode).stream()
-            .noneMatch(other -> other.isExplicit(claim))) {
+        && !(ends
+            && waiter.queue.conflicting(waiter.holder, waiter.mode).stream()
+                .anyMatch(other -> other.isExplicit(claim)))) {
       waiter.holder.goOnWithout(claim);
       return false;
     }
-    if (wait instanceof LockWait.Timed timed && timed.hasTimeout()) {
+    if (ends) {
       return true;
     }
     throw new DatabaseException(
@@ -233,20 +233,6 @@ public final class LockTable {
       mutex.unlock();
     }
     tell(next);
-  }
-
-  /** Takes the exclusive lock of a unique key, waiting in line for those who have it. */
-  public void takeKey(Claim key, LockHolder holder, LockWait wait) {
-    if (!holder.hasKeys) {
-      holder.hasKeys = true;
-      keyHolders.incrementAndGet();
-    }
-    take(key, holder, LockMode.ACCESS_EXCLUSIVE, wait);
-  }
-
-  /** Whether any transaction has locked keys. */
-  public boolean hasKeys() {
-    return keyHolders.get() > 0;
   }
 
   /**
@@ -525,10 +511,7 @@ public final class LockTable {
 
   /** Gives back all locks of a transaction that has ended. */
   public void release(LockHolder holder) {
-    if (holder.hasKeys) {
-      holder.hasKeys = false;
-      keyHolders.decrementAndGet();
-    }
+
     intentions.release(holder); // First: until then, others can add it to a queue.
     boolean contended = false;
     for (Claim claim : holder.claims) {

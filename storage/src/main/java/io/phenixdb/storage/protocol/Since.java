@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a default method that older nodes lack. Instead of calling such a node, the proxy runs the
- * default body, which uses older methods.
+ * Marks a default method of a public interface that older nodes lack. Instead of calling such a
+ * node, the proxy runs the default body, which uses older methods.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -3,6 +3,7 @@ package io.phenixdb.storage.report;
 /**
  * Counters of an engine since it was opened, and sizes as of now.
  *
+ * @param rejectedCommits those that failed their validation
  * @param waitingTransactions those that wait for a row which another one has locked
  * @param logFailed whether a write or sync of the log has failed: nothing commits until the
  *     database is opened again
@@ -13,6 +14,7 @@ public record EngineMetrics(
     long commits,
     long rollbacks,
     long conflicts,
+    long rejectedCommits,
     long walBytes,
     long walSyncs,
     long rowsInserted,

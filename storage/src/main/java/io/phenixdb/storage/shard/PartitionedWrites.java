@@ -18,12 +18,17 @@ record PartitionedWrites(Branches branches, Router router) {
     return router.table();
   }
 
+  private ShardedKeyLocks keys() {
+    return new ShardedKeyLocks(branches, router);
+  }
+
   private Transaction on(RowGroup group) {
     return branches.on(group.shard()).transaction();
   }
 
   /** As {@link Transaction#insert}. */
   long[] insert(Batch rows) {
+    keys().lockSpanning(rows, null);
     long[] rowIds = new long[rows.size()];
     for (RowGroup group : RowGroup.of(router.place(rows))) {
       group.scatter(on(group).insert(table(), group.select(rows)), rowIds);
@@ -55,7 +60,9 @@ record PartitionedWrites(Branches branches, Router router) {
    * As {@link Transaction#update}. Each row is replaced in its shard, which records history and
    * referential actions. A new version that belongs elsewhere then moves there.
    */
-  long[] update(long[] rowIds, Batch rows, BitSet changed) {
+  long[] update(long[] rowIds, Batch rows, BitSet assigned) {
+    BitSet changed = keys().changed(rowIds, rows, assigned);
+    keys().lockSpanning(rows, changed);
     long[] versions = new long[rows.size()];
     for (RowGroup group : RowGroup.of(rowIds, rows.size())) {
       group.scatter(
@@ -114,8 +121,7 @@ record PartitionedWrites(Branches branches, Router router) {
    */
   private void requireUnique(long[] rowIds, Batch rows, @Nullable BitSet changed) {
     for (KeyDefinition key : table().keys()) {
-      if (router.isDeterminedBy(key.columns())
-          || (changed != null && key.columns().stream().noneMatch(changed::get))) {
+      if (!keys().spans(key, changed)) {
         continue;
       }
       Batch values = rows.project(Batches.ordinals(key.columns()));

@@ -9,6 +9,7 @@ import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.transaction.BranchOperations;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.ChangedKeys;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -40,12 +41,11 @@ record ReplicatedWrites(Branches branches, Router router) {
   }
 
   /** As {@link Transaction#update}. */
-  long[] update(long[] rowIds, Batch rows, BitSet changed) {
+  long[] update(long[] rowIds, Batch rows, BitSet assigned) {
+    BitSet changed = new ShardedKeyLocks(branches, router).changed(rowIds, rows, assigned);
     Batch keys = primaryKeys(rowIds, rows.size());
     long[] versions = branches.home().update(table(), rowIds, rows, changed);
-    releaseCopies(
-        keys,
-        table().keys().stream().flatMap(key -> key.columns().stream()).anyMatch(changed::get));
+    releaseCopies(keys, ChangedKeys.removesKeys(table(), changed));
     return copy(versions);
   }
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -85,10 +86,19 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
 
     @Override
     public long[] find(Batch keys) {
+      return find(keys, KeyLookup::find);
+    }
+
+    @Override
+    public long[] shareParents(Batch keys) {
+      return find(keys, KeyLookup::shareParents);
+    }
+
+    private long[] find(Batch keys, BiFunction<KeyLookup, Batch, long[]> onShard) {
       long[] found = new long[keys.size()];
       for (RowGroup group :
           route(keys, router.isReplicated() ? new int[] {shard} : router.shards())) {
-        long[] local = on(group).find(group.select(keys));
+        long[] local = onShard.apply(on(group), group.select(keys));
         for (int i = 0; i < local.length; i++) {
           if (local[i] != 0) {
             found[group.positions()[i]] = ShardRowIds.global(group.shard(), local[i]);
@@ -100,9 +110,18 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
 
     @Override
     public long[][] findAll(Batch keys) {
+      return findAll(keys, KeyLookup::findAll);
+    }
+
+    @Override
+    public long[][] findChildren(Batch keys, boolean changes) {
+      return findAll(keys, (lookup, some) -> lookup.findChildren(some, changes));
+    }
+
+    private long[][] findAll(Batch keys, BiFunction<KeyLookup, Batch, long[][]> onShard) {
       long[][] found = new long[keys.size()][0];
       for (RowGroup group : route(keys, router.shards())) {
-        long[][] local = on(group).findAll(group.select(keys));
+        long[][] local = onShard.apply(on(group), group.select(keys));
         for (int i = 0; i < local.length; i++) {
           int row = group.positions()[i];
           long[] more = ShardRowIds.global(group.shard(), local[i], local[i].length);

@@ -15,12 +15,14 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.DuplicateAction;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
+import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.ShardTask;
@@ -237,6 +239,16 @@ final class ShardedTransaction implements Transaction {
   @Override
   public boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait) {
     return on(ShardRowIds.shard(rowId)).claim(table, ShardRowIds.local(rowId), strength, wait);
+  }
+
+  @Override
+  public boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait) {
+    return on(ShardRowIds.shard(rowId)).lockRow(table, ShardRowIds.local(rowId), mode, wait);
+  }
+
+  @Override
+  public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
+    new ShardedKeyLocks(branches, routing.relyingOn(table)).lock(key, values, action);
   }
 
   @Override

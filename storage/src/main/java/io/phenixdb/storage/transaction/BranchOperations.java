@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.rpc.Pipelined;
 import io.phenixdb.storage.state.DatabaseState;
@@ -66,6 +67,12 @@ public interface BranchOperations {
     @MethodId(932068475)
     void run();
   }
+
+  /** Says whether the caller's lock waits have a timeout. At first they have none. */
+  @Pipelined
+  @MethodId(1105)
+  @Since(1)
+  default void setWaitsTimed(boolean timed) {}
 
   /** Takes over changed settings. */
   @Pipelined

@@ -239,6 +239,7 @@ public final class CommitSequencer {
       Staged staged, @Nullable LogRecord prepare, Durability durability) {
     EngineTransaction transaction = staged.transaction();
     recentLocks.add(transaction.locks().unwritten(), staged.effects().commitTimestamp());
+    recentLocks.add(transaction.rowLocks().explicit(), staged.effects().commitTimestamp());
     transaction.locks().handDown(new Successors(transaction.writeSet(), staged.effects()));
     List<LogRecord> records = staged.records();
     if (records == null) {

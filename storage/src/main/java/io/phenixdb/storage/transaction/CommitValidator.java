@@ -141,6 +141,15 @@ final class CommitValidator {
    * @throws DatabaseException 40001, 23505, 23503
    */
   void validate(EngineTransaction transaction, CommitParty others) {
+    try {
+      check(transaction, others);
+    } catch (DatabaseException e) {
+      transaction.system().countRejection();
+      throw e;
+    }
+  }
+
+  private void check(EngineTransaction transaction, CommitParty others) {
     WriteSet writes = transaction.writeSet();
     CatalogVersion latest = state.published().catalog();
     if (writes.hasCatalogChanges()) {
@@ -151,6 +160,7 @@ final class CommitValidator {
       new StaleSpans(transaction).committing(tableId -> contended(tableId, transaction));
     }
     lockRules.check(transaction);
+    transaction.rowLocks().validate();
     if (transaction.serial() instanceof SerialOrder.Member member) {
       member.validate();
     } else {

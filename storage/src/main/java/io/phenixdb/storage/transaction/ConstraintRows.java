@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.read.TableReader;
 import java.util.List;
 
@@ -21,6 +22,28 @@ public interface ConstraintRows {
     /** For each row of some values, all rows that have them. */
     @MethodId(1325104708)
     long[][] findAll(Batch keys);
+
+    /**
+     * Like {@link #find} for the parents of new rows. It takes KEY SHARE locks, and leaves out
+     * parents that are gone by then.
+     */
+    @MethodId(1103)
+    @Since(1)
+    default long[] shareParents(Batch keys) {
+      return find(keys);
+    }
+
+    /**
+     * Like {@link #findAll} for the children of removed keys, as they are committed now.
+     *
+     * @param changes whether the rows will be changed; then it raises 40001 unless the snapshot has
+     *     the same ones
+     */
+    @MethodId(1104)
+    @Since(1)
+    default long[][] findChildren(Batch keys, boolean changes) {
+      return findAll(keys);
+    }
   }
 
   /** A table in the transaction. What it reads is no part of a serializable read set. */

@@ -13,12 +13,14 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.DuplicateAction;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
+import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.Transaction;
@@ -66,6 +68,9 @@ final class EngineTransaction implements Transaction, RowSource {
   private final Map<Long, TableReads> reads = new HashMap<>();
   private final TransactionLocks locks;
   private final SchemaLocks schemaLocks = new SchemaLocks(this);
+  private final RowLocks rowLocks;
+  private @Nullable KeyLocks keyLocks;
+  private @Nullable KeyShares keyShares;
   private final RowChanges changes;
   private final PrivateIndexes privateIndexes;
   private final ReadTraces traces;
@@ -101,7 +106,8 @@ final class EngineTransaction implements Transaction, RowSource {
     this.sequences = new TransactionSequences(writes, state);
     this.snapshot = new TransactionSnapshot(this, pin);
     this.locks = locks;
-    this.changes = new RowChanges(this, system, writes, locks);
+    this.rowLocks = new RowLocks(this, locks);
+    this.changes = new RowChanges(this, system, writes);
     this.readers = new TransactionReaders(this, state);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
@@ -269,6 +275,38 @@ final class EngineTransaction implements Transaction, RowSource {
   /** What it has locked. */
   TransactionLocks locks() {
     return locks;
+  }
+
+  RowLocks rowLocks() {
+    return rowLocks;
+  }
+
+  KeyLocks keyLocks() {
+    if (keyLocks == null) {
+      keyLocks = new KeyLocks(this);
+    }
+    return keyLocks;
+  }
+
+  KeyShares keyShares() {
+    if (keyShares == null) {
+      keyShares = new KeyShares(this);
+    }
+    return keyShares;
+  }
+
+  /** Whether locks and constraints may go by rows that were committed after the snapshot. */
+  boolean actsOnLatestRows() {
+    return isolation.hasStatementSnapshots()
+        || (locks.isOfOneStatement() && isolation != IsolationLevel.SERIALIZABLE);
+  }
+
+  /** Undoes the writes after a position. */
+  void undo(int position) {
+    if (keyLocks != null) {
+      keyLocks.rollbackTo(position);
+    }
+    writes.rollbackTo(position);
   }
 
   SchemaLocks schemaLocks() {
@@ -560,6 +598,20 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   @Override
+  public boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait) {
+    checkWritable();
+    schemaLocks.lockForRows(table, mode.strength());
+    return rowLocks.lock(table, rowId, mode, wait);
+  }
+
+  @Override
+  public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
+    checkWritable();
+    schemaLocks.write(table);
+    keyLocks().lock(table, key, values, action);
+  }
+
+  @Override
   public void share(TableDefinition table, long[] rowIds) {
     checkWritable();
     changes.requireStanding(table, rowIds, rowIds.length);
@@ -690,7 +742,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void rollbackTo(int position) {
     checkOpen();
-    writes.rollbackTo(position);
+    undo(position);
     snapshot.rollbackTo(position);
     readers.clear();
     privateIndexes.close();
@@ -780,6 +832,12 @@ final class EngineTransaction implements Transaction, RowSource {
     ended = true;
     if (serial != null) {
       serial.end();
+    }
+    if (keyLocks != null) {
+      keyLocks.end();
+    }
+    if (keyShares != null) {
+      keyShares.end();
     }
     locks.release();
     traces.end();

@@ -123,8 +123,11 @@ final class ForeignKeys {
 
     /** Raises 23503 unless the values of the foreign key have their parents. */
     void require(KeyLookup parents, Batch keys) {
+      require(parents.find(inParentOrder(keys)), keys);
+    }
+
+    private void require(long[] found, Batch keys) {
       ColumnVector[] columns = TransactionReader.columns(keys);
-      long[] found = parents.find(inParentOrder(keys));
       for (int row = 0; row < keys.size(); row++) {
         if (needsParent(columns, row) && found[row] == 0) {
           throw missing(columns, row);
@@ -298,7 +301,7 @@ final class ForeignKeys {
     }
   }
 
-  private static int[] toArray(List<Integer> ordinals) {
+  static int[] toArray(List<Integer> ordinals) {
     int[] array = new int[ordinals.size()];
     for (int i = 0; i < array.length; i++) {
       array[i] = ordinals.get(i);
@@ -316,6 +319,11 @@ final class ForeignKeys {
       return List.of();
     }
     int firstNew = release.firstNew();
+    ReferentialAction action = firstNew < 0 ? reference.key().onDelete() : onUpdate(reference);
+    if (action == ReferentialAction.NO_ACTION && !isDue(reference)) {
+      return List.of();
+    }
+    boolean changes = action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT;
     long[] rowIds = release.ended().rowIds();
     Batch keys =
         transaction
@@ -332,7 +340,8 @@ final class ForeignKeys {
                 holders[row] == 0
                     || (followsRow && isChanged(reference, rowIds[row], firstNew + row)))
             .toArray();
-    long[][] users = reference.children(scope).findAll(keys.select(released, released.length));
+    long[][] users =
+        reference.children(scope).findChildren(keys.select(released, released.length), changes);
     return IntStream.range(0, released.length)
         .filter(i -> users[i].length > 0)
         .<Runnable>mapToObj(i ->
@@ -355,12 +364,7 @@ final class ForeignKeys {
     ForeignKeyDefinition key = reference.key();
     ReferentialAction action = successor < 0 ? key.onDelete() : onUpdate(reference);
     switch (action) {
-      case NO_ACTION -> {
-        if (isDue(reference)) {
-          throw reference.stillUsed(columns, row);
-        }
-      }
-      case RESTRICT -> throw reference.stillUsed(columns, row);
+      case NO_ACTION, RESTRICT -> throw reference.stillUsed(columns, row);
       case CASCADE -> {
         if (successor < 0) {
           scope.rows().delete(reference.child(), users);
@@ -380,6 +384,22 @@ final class ForeignKeys {
               successor < 0 ? key.columnsSetOnDelete() : key.columns(),
               null,
               action == ReferentialAction.SET_DEFAULT);
+    }
+    boolean updates = successor >= 0 || action != ReferentialAction.CASCADE;
+    if (updates
+        && isDue(reference)
+        && (action == ReferentialAction.SET_DEFAULT
+            || !transaction.catalog().triggersOf(reference.child().id()).isEmpty())) {
+      requireUnused(reference, Batch.of(columns[0].size(), columns).select(new int[] {row}, 1));
+    }
+  }
+
+  /**
+   * A default or a trigger may give a row its old reference again, which its update does not check.
+   */
+  private void requireUnused(Reference reference, Batch key) {
+    if (reference.children(scope).findAll(key)[0].length > 0) {
+      reference.require(reference.parents(scope), key);
     }
   }
 
@@ -484,7 +504,7 @@ final class ForeignKeys {
               .reader(reference.child())
               .fetch(
                   rowIds, rowIds.length, toArray(reference.childColumns()), new ScanStatistics());
-      reference.require(reference.parents(scope), keys);
+      reference.require(reference.parents(scope).shareParents(reference.inParentOrder(keys)), keys);
     }
   }
 

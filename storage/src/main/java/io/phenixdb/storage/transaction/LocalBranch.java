@@ -17,7 +17,6 @@ import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.state.SnapshotRegistry;
-import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -32,6 +31,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   private final SnapshotRegistry.Pin pin;
   private final EngineTransaction local;
   private List<TableEffects> committed = List.of();
+  private boolean waitsTimed;
 
   /** Makes a shard ready to be read. */
   @FunctionalInterface
@@ -122,7 +122,10 @@ public final class LocalBranch implements Branch, BranchOperations {
   public Status status() {
     boolean writes = !local.writeSet().isEmpty();
     boolean participates =
-        writes || !local.reads().isEmpty() || !local.locks().unwritten().isEmpty();
+        writes
+            || !local.reads().isEmpty()
+            || !local.locks().unwritten().isEmpty()
+            || local.rowLocks().hasExplicit();
     return new Status(
         local.position(), writes, participates, isConstrained(), local.traces().hasLearning());
   }
@@ -143,6 +146,16 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public BatchCursor run(ShardTask task) {
     return task.open(local, shard);
+  }
+
+  @Override
+  public void setWaitsTimed(boolean timed) {
+    waitsTimed = timed;
+  }
+
+  /** What the coordinator has said about its lock waits. */
+  public boolean areWaitsTimed() {
+    return waitsTimed;
   }
 
   @Override
@@ -231,7 +244,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
     local.checkWritable();
-    local.changes().release(table, rowIds);
+    local.changes().release(table, rowIds, removesKeys);
     if (removesKeys) {
       local.writeSet().table(table.id()).markKeysRemoved();
     }
@@ -239,15 +252,14 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public void requireAbsent(TableDefinition table, KeyDefinition key, Batch values) {
-    TransactionReader reader = local.reader(table);
-    KeyProbe probe = new KeyProbe(table, key.columns());
+    int number = table.keys().indexOf(key);
     ColumnVector[] columns = TransactionReader.columns(values);
-    int taken = reader.firstTaken(probe, columns, values.size());
-    for (int row = 0; taken < 0 && local.hasRowsOf(table.id()) && row < values.size(); row++) {
-      taken = reader.find(probe, columns, row) == 0 ? -1 : row;
-    }
-    if (taken >= 0) {
-      throw UniqueKeys.violation(table, key, columns, taken);
+    local.keyLocks().requireAbsent(table, number, columns, values.size());
+    LatestRows rows = LatestRows.byKey(local, table, number);
+    for (int row = 0; local.hasRowsOf(table.id()) && row < values.size(); row++) {
+      if (rows.findOwn(columns, row) != 0) {
+        throw UniqueKeys.violation(table, key, columns, row);
+      }
     }
   }
 

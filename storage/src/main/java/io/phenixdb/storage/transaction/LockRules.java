@@ -28,6 +28,7 @@ final class LockRules {
    *     it has locked or written
    */
   void check(EngineTransaction transaction) {
+
     if (transaction.locks().unwritten().isEmpty() && recent.isEmpty()) {
       return;
     }
@@ -68,6 +69,13 @@ final class LockRules {
     return !recent.isEmpty()
         && (recent.forbid(Claim.ofTable(tableId), LockStrength.EXCLUSIVE, snapshot)
             || recent.forbid(Claim.ofWriteRules(tableId), LockStrength.EXCLUSIVE, snapshot));
+  }
+
+  /**
+   * Whether a commit after a snapshot had an explicit lock of a row that conflicts with a strength.
+   */
+  boolean wasRowLocked(long tableId, long rowId, LockStrength strength, long snapshot) {
+    return !recent.isEmpty() && recent.forbid(new Claim(tableId, rowId), strength, snapshot);
   }
 
   private boolean changed(Claim claim, long snapshot) {

@@ -5,7 +5,6 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.List;
@@ -21,19 +20,11 @@ final class RowChanges {
   private final EngineTransaction transaction;
   private final TransactionSystem system;
   private final WriteSet writes;
-  private final TransactionLocks locks;
-  private final KeyLocks keyLocks;
 
-  RowChanges(
-      EngineTransaction transaction,
-      TransactionSystem system,
-      WriteSet writes,
-      TransactionLocks locks) {
+  RowChanges(EngineTransaction transaction, TransactionSystem system, WriteSet writes) {
     this.transaction = transaction;
     this.system = system;
     this.writes = writes;
-    this.locks = locks;
-    this.keyLocks = new KeyLocks(locks);
   }
 
   long[] insert(TableDefinition table, Batch rows) {
@@ -77,16 +68,19 @@ final class RowChanges {
       TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
     transaction.schemaLocks().write(table);
     ColumnVector[] columns = RowChecks.check(table, rows);
-    keyLocks.take(table, columns, rows.size(), changed);
+
     int position = writes.position();
     TableWriteSet own = writes.table(table.id());
     int from = own.ordinals();
     long[] rowIds = own.append(table.columnIds(), columns, rows.size());
     writes.inserted(own, from, ofCommitted ? changed : null);
     try {
-      UniqueKeys.check(transaction.reader(table), own, columns, rowIds, changed);
+      if (changed == null || UniqueKeys.mayChange(table, changed)) {
+        UniqueKeys.check(
+            transaction.keyLocks(), transaction.reader(table), own, columns, rowIds, changed);
+      }
     } catch (DatabaseException e) {
-      writes.rollbackTo(position);
+      transaction.undo(position);
       throw e;
     }
     return rowIds;
@@ -103,10 +97,9 @@ final class RowChanges {
   }
 
   /** Ends row versions that go on in another shard, without history or referential actions. */
-  void release(TableDefinition table, long[] rowIds) {
+  void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
     transaction.schemaLocks().write(table);
-    locks.takeRows(table.id(), rowIds, rowIds.length);
-    requireStanding(table, rowIds, rowIds.length);
+    transaction.rowLocks().lockForWrite(table, rowIds, rowIds.length, removesKeys);
     writes.end(writes.table(table.id()), rowIds, rowIds.length, false, false);
   }
 
@@ -131,8 +124,7 @@ final class RowChanges {
 
   void delete(TableDefinition table, long[] rowIds, int count) {
     transaction.schemaLocks().write(table);
-    locks.takeRows(table.id(), rowIds, count);
-    requireStanding(table, rowIds, count);
+    transaction.rowLocks().lockForWrite(table, rowIds, count, true);
     int position = writes.position();
     writes.end(writes.table(table.id()), rowIds, count, false, true);
     if (table.versioning() != null
@@ -153,23 +145,25 @@ final class RowChanges {
     TransactionReader reader = transaction.reader(table);
     for (int i = 0; i < count; i++) {
       if (rowIds[i] > 0 && !reader.standing(rowIds[i])) {
-        system.countConflict();
-        throw new DatabaseException(
-            SqlState.SERIALIZATION_FAILURE,
-            "a row of table "
-                + table.name()
-                + " was changed by a concurrent transaction; run the transaction again");
+        throw transaction.rowLocks().changed(table);
       }
     }
   }
 
-  long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
+  long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet assigned) {
     if (rows.size() > rowIds.length) {
       throw new IllegalArgumentException(rows.size() + " new rows for " + rowIds.length);
     }
     transaction.schemaLocks().write(table);
-    locks.takeRows(table.id(), rowIds, rows.size());
-    requireStanding(table, rowIds, rows.size());
+    boolean redefined = ChangedKeys.isRedefined(table, writes.catalog(), writes.base());
+    BitSet changed =
+        redefined
+            ? assigned
+            : ChangedKeys.narrow(transaction.reader(table), rowIds, rows, assigned);
+    transaction
+        .rowLocks()
+        .lockForWrite(
+            table, rowIds, rows.size(), !redefined && ChangedKeys.removesKeys(table, changed));
     RowVersions versions = table.versioning() == null ? null : new RowVersions(transaction, table);
     RowVersions.Replacement replaced =
         versions == null ? null : versions.replace(rowIds, rows, changed);
@@ -188,7 +182,7 @@ final class RowChanges {
       tellFollowers(table, rowIds, rows.size());
       return added;
     } catch (DatabaseException e) {
-      writes.rollbackTo(position);
+      transaction.undo(position);
       throw e;
     }
   }

@@ -437,6 +437,11 @@ final class TableWriteSet {
     return -1;
   }
 
+  /** Whether {@link #firstTwin} has found the keys of all rows in ascending order. */
+  boolean ascends(IndexColumns columns) {
+    return keys(columns).ascendingBelow() == nextOrdinal;
+  }
+
   /** Accepts standing rows but one; an object of its own, so that bulk inserts allocate nothing. */
   private final class Twin implements LongPredicate {
     private int ordinal;

@@ -3,6 +3,8 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.lock.LockHolder;
 import io.phenixdb.storage.lock.LockTable;
@@ -24,6 +26,9 @@ final class TransactionLocks {
       _ -> {
         throw LockRules.conflict("locked a table or definition that it needs");
       };
+
+  /** A mode that conflicts with SHARE but not with itself. */
+  static final LockMode AGAINST_SHARERS = LockMode.ROW_EXCLUSIVE;
 
   private final LockTable table;
   private final HeldLocks unwritten = new HeldLocks();
@@ -83,22 +88,9 @@ final class TransactionLocks {
     return claim.tableId() >>> SHARD_SHIFT == shardBits >>> SHARD_SHIFT;
   }
 
-  /** Locks committed rows for writing; ids of own rows are passed over. */
-  void takeRows(long tableId, long[] rowIds, int count) {
-    if (count == 1) {
-      if (rowIds[0] > 0) {
-        take(new Claim(tableId, rowIds[0]), LockStrength.EXCLUSIVE);
-      }
-      return;
-    }
-    long[] committed = new long[count];
-    int committedCount = 0;
-    for (int i = 0; i < count; i++) {
-      if (rowIds[i] > 0) {
-        committed[committedCount++] = rowIds[i];
-      }
-    }
-    table.takeRows(tableId | shardBits, committed, committedCount, holder(), owner.wait);
+  /** Locks committed rows for writing. */
+  void takeRows(long tableId, long[] rowIds) {
+    table.takeRows(tableId | shardBits, rowIds, rowIds.length, holder(), owner.wait);
   }
 
   /** Waits for a lock; false when the one who has it is driven by the same caller. */
@@ -126,17 +118,71 @@ final class TransactionLocks {
     return table.tryTake(claim, holder(), mode);
   }
 
-  /**
-   * Whether new keys are to be locked. Who commits at once keeps nobody waiting, and needs to wait
-   * only where others stay open.
-   */
-  boolean areForKeys() {
-    return !owner.single || table.hasKeys();
+  /** Whether the transaction ends with its statement. */
+  boolean isOfOneStatement() {
+    return owner.single;
   }
 
-  /** Locks a unique key on all shards. */
-  void takeKey(Claim key) {
-    table.takeKey(key, holder(), owner.wait);
+  /** Locks a row or key, and returns whether the transaction may go on. */
+  boolean take(Claim claim, LockStrength strength, Waiting waiting) {
+    switch (waiting) {
+      case IMPLICIT -> take(claim, strength);
+      case EXPLICIT -> table.takeExplicit(translated(claim), holder(), strength.mode(), owner.wait);
+      case NEVER -> {
+        return tryTake(claim, strength);
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Waits for the sharers of a key, and lets new ones pass if that takes long. False if the caller
+   * would wait for itself.
+   */
+  boolean takeAgainstSharers(Claim key, Waiting waiting) {
+    if (waiting == Waiting.EXPLICIT && table.isTakenExplicitly(translated(key), holder())) {
+      table.takeExplicit(translated(key), holder(), AGAINST_SHARERS, owner.wait);
+      return true;
+    }
+    return table.takeYielding(translated(key), holder(), AGAINST_SHARERS, owner.wait);
+  }
+
+  /** As {@link LockTable#await}. */
+  boolean await(Claim claim) {
+    return !isTaken(claim, LockMode.SHARE) || table.await(translated(claim), holder(), owner.wait);
+  }
+
+  boolean isTaken(Claim claim, LockMode mode) {
+    return table.isTaken(translated(claim), holder(), mode);
+  }
+
+  /** Fails a commit that has passed an explicit lock of its own caller which is still held. */
+  void requireNoExplicitLockPassed() {
+    if (owner.holder instanceof LockHolder known
+        && !known.untaken().isEmpty()
+        && known.untaken().stream().anyMatch(claim -> table.isTakenExplicitly(claim, known))) {
+      // A single statement would only be run again in vain.
+      throw new DatabaseException(
+          owner.single ? SqlState.LOCK_NOT_AVAILABLE : SqlState.SERIALIZATION_FAILURE,
+          "another connection of this thread has locked what the transaction has written; end that connection's transaction first");
+    }
+  }
+
+  boolean holds(Claim claim) {
+    return table.holds(translated(claim), holder());
+  }
+
+  void markExplicit(Claim claim) {
+    holder().markExplicit(translated(claim));
+  }
+
+  boolean isExplicit(Claim claim) {
+    return holder().isExplicit(translated(claim));
+  }
+
+  /** Gives back a lock that the running statement has not used. */
+  void release(Claim claim) {
+    table.release(translated(claim), holder());
   }
 
   /** Takes a lock if it is free. */

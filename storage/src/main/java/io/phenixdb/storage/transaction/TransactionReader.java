@@ -278,32 +278,13 @@ final class TransactionReader implements TableReader, LongPredicate {
     return index == null ? 0 : index.find(key, row, encoder, this);
   }
 
-  /**
-   * The first of {@code rows} keys that a row has which the transaction has not ended, or -1: a row
-   * that the snapshot sees, or one that was committed since.
-   */
-  int firstTaken(KeyProbe probe, ColumnVector[] key, int rows) {
-    KeyIndex index = committedIndex(probe);
-    TableStore committed = store;
-    if (index == null
-        || committed == null
-        || committed.isEmptySince(transaction.snapshotTimestamp())
-        || index.isAboveAllKeys(key, rows)) {
-      return -1;
-    }
-    boolean changed = committed.lastCommitTimestamp() > transaction.snapshotTimestamp();
-    for (int row = 0; row < rows; row++) {
-      if (index.find(key, row, encoder, this) != 0
-          || (changed && index.find(key, row, encoder, this::standsForAll) != 0)) {
-        return row;
-      }
-    }
-    return -1;
+  /** Null for a table that the transaction has created. */
+  @Nullable TableStore store() {
+    return store;
   }
 
-  private boolean standsForAll(long rowId) {
-    TableWriteSet own = own();
-    return standing(rowId) && (own == null || !own.hasEnded(rowId));
+  KeyEncoder encoder() {
+    return encoder;
   }
 
   /** The rows of a table go with it, also for snapshots that are older. */
@@ -315,7 +296,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     }
   }
 
-  private @Nullable KeyIndex committedIndex(KeyProbe probe) {
+  @Nullable KeyIndex committedIndex(KeyProbe probe) {
     TableStore committed = store;
     if (committed == null) {
       requireNotDropped();
@@ -358,7 +339,9 @@ final class TransactionReader implements TableReader, LongPredicate {
     }
     FoundRows found = new FoundRows();
     if (store != null) {
-      transaction.graphIndex(end.graph()).forEachRow(end, keyRows, row, id -> addSeen(id, found));
+      transaction
+          .graphIndex(end.graph())
+          .forEachRow(end, keyRows, row, id -> found.addIf(this, id));
     }
     return withOwn(found, probe, key, row);
   }
@@ -394,18 +377,17 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** All visible rows with a key, ascending. */
   long[] findAll(KeyProbe probe, ColumnVector[] key, int row) {
+    return findAll(probe, key, row, this);
+  }
+
+  /** The same with another test for committed rows. */
+  long[] findAll(KeyProbe probe, ColumnVector[] key, int row, LongPredicate counts) {
     FoundRows found = new FoundRows();
     KeyIndex index = committedIndex(probe);
     if (index != null) {
-      index.forEach(key, row, encoder, rowId -> addSeen(rowId, found));
+      index.forEach(key, row, encoder, rowId -> found.addIf(counts, rowId));
     }
     return withOwn(found, probe, key, row);
-  }
-
-  private void addSeen(long rowId, FoundRows found) {
-    if (test(rowId)) {
-      found.add(rowId);
-    }
   }
 
   /** Adds the transaction's own rows with a key. */
@@ -427,6 +409,12 @@ final class TransactionReader implements TableReader, LongPredicate {
         rowIds = Arrays.copyOf(rowIds, count * 2);
       }
       rowIds[count++] = rowId;
+    }
+
+    void addIf(LongPredicate counts, long rowId) {
+      if (counts.test(rowId)) {
+        add(rowId);
+      }
     }
 
     long[] sorted() {

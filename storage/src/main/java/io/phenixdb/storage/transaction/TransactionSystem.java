@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Begins transactions and holds what they share: the sequencer, ids, counters. Thread-safe. */
@@ -33,6 +34,8 @@ public final class TransactionSystem {
   private final DerivedIndexFactory factory;
   private final LockTable locks = new LockTable();
   private final SerialOrder serialOrder = new SerialOrder();
+  private final OpenKeys[] openKeys =
+      Stream.generate(OpenKeys::new).limit(256).toArray(OpenKeys[]::new);
   private final Durability durability;
   private final TransactionIds ids;
   private final AtomicLong nextObjectId;
@@ -40,6 +43,7 @@ public final class TransactionSystem {
   private final LongAdder commits = new LongAdder();
   private final LongAdder rollbacks = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
+  private final LongAdder rejections = new LongAdder();
   private final LongAdder branchReads = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
   private volatile @Nullable AccessRecorder learning;
@@ -263,6 +267,10 @@ public final class TransactionSystem {
     return locks;
   }
 
+  OpenKeys openKeys(long tableId) {
+    return openKeys[(int) tableId & (openKeys.length - 1)];
+  }
+
   /** Makes the derived indexes. */
   public DerivedIndexFactory factory() {
     return factory;
@@ -341,6 +349,15 @@ public final class TransactionSystem {
 
   void countRollback() {
     rollbacks.increment();
+  }
+
+  void countRejection() {
+    rejections.increment();
+  }
+
+  /** Commits that have failed their validation so far. */
+  public long rejections() {
+    return rejections.sum();
   }
 
   void countConflict() {

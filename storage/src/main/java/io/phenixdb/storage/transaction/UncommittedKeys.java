@@ -120,6 +120,11 @@ final class UncommittedKeys implements IndexedRows {
     return true;
   }
 
+  /** The rows below this ordinal have ascending keys. */
+  int ascendingBelow() {
+    return checkedOrdinals;
+  }
+
   /** Bytes held in memory. */
   long memoryBytes() {
     return index.memoryBytes();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of unique keys at a statement, against the snapshot and own rows. Stateless. */
+/**
+ * Checks of unique keys at a statement, against own rows and those of other transactions.
+ * Stateless.
+ */
 final class UniqueKeys {
   private UniqueKeys() {}
 
@@ -27,6 +30,7 @@ final class UniqueKeys {
    * @throws DatabaseException 23505
    */
   static void check(
+      KeyLocks locks,
       TransactionReader reader,
       TableWriteSet own,
       ColumnVector[] columns,
@@ -41,12 +45,10 @@ final class UniqueKeys {
       own.bringsKeys();
       KeyProbe probe = reader.probe(i);
       ColumnVector[] key = keyColumns(columns, definition.columns());
-      int taken = reader.firstTaken(probe, key, rowIds.length);
-      if (taken < 0) {
-        taken = own.firstTwin(probe.columns, key, rowIds);
-      }
-      if (taken >= 0) {
-        throw violation(table, definition, key, taken);
+      int twin = own.firstTwin(probe.columns, key, rowIds);
+      locks.insert(table, i, key, rowIds);
+      if (twin >= 0) {
+        throw violation(table, definition, key, twin);
       }
     }
   }
@@ -59,6 +61,16 @@ final class UniqueKeys {
       }
     }
     return false;
+  }
+
+  /** Whether foreign keys can refer to a key: it is neither partial nor over expressions. */
+  static boolean isReferenceable(TableDefinition table, KeyDefinition key) {
+    for (int ordinal : key.columns()) {
+      if (table.columns().get(ordinal).isHidden()) {
+        return key.companion();
+      }
+    }
+    return true;
   }
 
   /** Whether rows may have a key that those which they replace had not. */

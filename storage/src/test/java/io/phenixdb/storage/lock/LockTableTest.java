@@ -128,16 +128,15 @@ class LockTableTest {
   }
 
   @Test
-  void aCallerDoesNotPassItsOwnExplicitLock() {
+  void aCallerDoesNotGoOnWithoutAnExplicitLock() {
     LockHolder first = transaction("a");
     table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
     assertFalse(table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp));
-    first.markExplicit(ROW);
     assertEquals(
         SqlState.LOCK_NOT_AVAILABLE,
         assertThrows(
                 DatabaseException.class,
-                () -> table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp))
+                () -> table.takeExplicit(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp))
             .state());
   }
 
