@@ -8,7 +8,6 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.statistics.SampledStatistics;
-import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -16,7 +15,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs every {@link Command}. Thread-safe: all state is in the context. */
@@ -120,8 +118,8 @@ public final class Commands implements CommandRunner {
   @Override
   public Outcome run(Command command, @Nullable Object[] parameters, CommandContext context) {
     return switch (command) {
-      case Command.ChangeCatalog change -> definitions.change(change, context);
-      case Command.ChangeAndFill change -> definitions.changeAndFill(change, context);
+      case Command.ChangeCatalog _, Command.ChangeAndFill _, Command.Stages _ ->
+          definitions.define(command, context, stage -> run(stage, parameters, context));
       case Command.CreateTableAs create -> definitions.createTableAs(create, parameters, context);
       case Command.InSteps all -> {
         List<String> warnings = new ArrayList<>();
@@ -130,13 +128,7 @@ public final class Commands implements CommandRunner {
         }
         yield new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
       }
-      case Command.Stages all -> {
-        List<String> warnings = new ArrayList<>();
-        for (Function<PlanningContext, Command> stage : all.stages()) {
-          warnings.addAll(run(stage.apply(context.planning()), parameters, context).warnings());
-        }
-        yield new Outcome(0, List.of(), warnings);
-      }
+
       case Command.CreateDatabase create -> DatabaseCommands.create(create, context);
       case Command.DropDatabase drop -> DatabaseCommands.drop(drop, context);
       case Command.RefreshView refresh -> definitions.refresh(refresh, context);

@@ -8,9 +8,9 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.time.AggregateRefresh;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BytesColumn;
@@ -18,22 +18,16 @@ import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +49,44 @@ final class DefinitionCommands {
     this.aggregates = new AggregateRefresh(runner);
   }
 
-  Outcome change(Command.ChangeCatalog change, CommandContext context) {
+  /**
+   * Runs a definition. Its stages work on rows beside writers first, and then take their locks
+   * together.
+   *
+   * @param others runs the stages that are no definitions
+   */
+  Outcome define(Command command, CommandContext context, Function<Command, Outcome> others) {
+    Definition definition = new Definition(context);
+    Outcome outcome = step(command, definition, others);
+    definition.complete();
+    return outcome;
+  }
+
+  private Outcome step(Command command, Definition definition, Function<Command, Outcome> others) {
+    return switch (command) {
+      case Command.ChangeCatalog change -> change(change, definition);
+      case Command.ChangeAndFill change -> {
+        new ColumnFill(runner, definition).run(change);
+        yield Outcome.DONE;
+      }
+      case Command.Stages all -> {
+        List<String> warnings = new ArrayList<>();
+        for (Function<PlanningContext, Command> stage : all.stages()) {
+          warnings.addAll(
+              step(stage.apply(definition.context().planning()), definition, others).warnings());
+          definition.change().endAction();
+        }
+        yield new Outcome(0, List.of(), warnings);
+      }
+      default -> {
+        definition.complete();
+        yield others.apply(command);
+      }
+    };
+  }
+
+  private Outcome change(Command.ChangeCatalog change, Definition definition) {
+    CommandContext context = definition.context();
     for (CatalogChange each : change.changes()) {
       if (each instanceof CatalogChange.CreateTier create) {
         context.engine().prepareTier(create.tier());
@@ -67,7 +98,7 @@ final class DefinitionCommands {
     }
     boolean keepsKey = dropsSchemaWithoutShredding(change, context);
     boolean open = context.transaction().catalog().access().isOpen();
-    apply(change.changes().stream().map(this::asked).toList(), context);
+    definition.apply(change.changes().stream().map(this::asked).toList());
     List<CatalogChange> ofRoles =
         change.changes().stream()
             .filter(each ->
@@ -143,79 +174,6 @@ final class DefinitionCommands {
     };
   }
 
-  /**
-   * Adds columns and fills them. The rows that exist hold NULL until they are filled, so a NOT NULL
-   * column is nullable in between.
-   */
-  Outcome changeAndFill(Command.ChangeAndFill change, CommandContext context) {
-    if (!change.constants().isEmpty() && addWithoutFilling(change, context)) {
-      return Outcome.DONE;
-    }
-    boolean relaxed = false;
-    for (CatalogChange each : change.changes()) {
-      CatalogChange first = each instanceof AlterTable alter ? relaxed(alter, context) : each;
-      relaxed |= !first.equals(each);
-      context.transaction().change(first);
-    }
-    // Rows that a policy hides from the user must be filled and checked, too.
-    for (String fill : change.fillSql()) {
-      modify(
-          context.planUnlimited(fill),
-          context.execution(new @Nullable Object[0], null).withTriggers(Triggers.NONE));
-    }
-    if (relaxed) {
-      for (CatalogChange each : change.changes()) {
-        if (each instanceof AlterTable) {
-          context.transaction().change(each);
-        }
-      }
-    }
-    change.after().forEach(context.transaction()::change);
-    return Outcome.DONE;
-  }
-
-  /**
-   * Adds columns with a value that all existing rows have from now on, so that no row is written.
-   *
-   * @return false when nothing was done: a value is NULL, or the transaction has rows of its own
-   */
-  private boolean addWithoutFilling(Command.ChangeAndFill change, CommandContext context) {
-    List<CatalogChange> changes = new ArrayList<>();
-    for (CatalogChange each : change.changes()) {
-      if (!(each instanceof AlterTable alter)) {
-        changes.add(each);
-        continue;
-      }
-      if (context.transaction().hasRowsOf(alter.table().id())) {
-        return false;
-      }
-      List<ColumnDefinition> columns = new ArrayList<>();
-      for (ColumnDefinition column : alter.table().columns()) {
-        String constant = change.constants().get(column.id());
-        String initial = constant == null ? column.initial() : initial(constant, column, context);
-        if (constant != null && initial == null) {
-          return false;
-        }
-        columns.add(column.withInitial(initial));
-      }
-      changes.add(new AlterTable(alter.table().withColumns(columns)));
-    }
-    apply(changes, context);
-    return true;
-  }
-
-  private @Nullable String initial(
-      String constant, ColumnDefinition column, CommandContext context) {
-    Batch row = rows(context.planUnlimited("SELECT " + constant), context).getFirst();
-    // A constant may have a narrower type than it was cast to, as an interval of whole days has.
-    boolean fits = layouts(row.column(0).type()).equals(layouts(column.type().shown()));
-    return fits ? InitialValue.text(row.column(0), column.type()) : null;
-  }
-
-  private static List<Layout> layouts(DataType type) {
-    return type.parts().map(DataType::layout).toList();
-  }
-
   private List<Batch> rows(PlannedStatement planned, CommandContext context) {
     if (!(planned instanceof PlannedStatement.Query query)) {
       throw new IllegalStateException("planned as no query: " + planned);
@@ -233,47 +191,20 @@ final class DefinitionCommands {
     return texts;
   }
 
-  private static TableDefinition withColumns(
-      TableDefinition table, UnaryOperator<ColumnDefinition> change) {
-    return table.withColumns(table.columns().stream().map(change).toList());
-  }
-
-  private static AlterTable relaxed(AlterTable alter, CommandContext context) {
-    TableDefinition table = alter.table();
-    TableDefinition before = context.transaction().catalog().table(table.id());
-    if (before == null) {
-      return alter;
-    }
-    Set<Integer> known = new HashSet<>();
-    before.columns().forEach(column -> known.add(column.id()));
-    return new AlterTable(
-        withColumns(table, column -> known.contains(column.id()) ? column : nullable(column)));
-  }
-
-  private static ColumnDefinition nullable(ColumnDefinition column) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        true,
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
-  }
-
   Outcome createTableAs(
       Command.CreateTableAs create, @Nullable Object[] parameters, CommandContext context) {
-    apply(create.changes(), context);
+    Definition definition = new Definition(context);
+    definition.apply(create.changes());
     PlannedStatement filling = context.plan(create.insertSql());
-    return filling instanceof Command.RefreshContinuous refresh
-        ? refresh(refresh, context)
-        : Outcome.count(modify(filling, parameters, context));
+    if (filling instanceof Command.RefreshContinuous refresh) {
+      // Before the sources are locked. The commit marks the view stale if they are written
+      // meanwhile.
+      Outcome outcome = refresh(refresh, context);
+      definition.complete();
+      return outcome;
+    }
+    definition.complete();
+    return Outcome.count(modify(filling, parameters, context));
   }
 
   /** The number of rows that were written. */
@@ -335,16 +266,6 @@ final class DefinitionCommands {
   Outcome restart(Command.RestartSequence restart, CommandContext context) {
     context.transaction().restartSequence(restart.sequence().id(), restart.value());
     return Outcome.DONE;
-  }
-
-  private static void apply(List<CatalogChange> changes, CommandContext context) {
-    for (CatalogChange change : changes) {
-      context.transaction().change(change);
-    }
-    for (CatalogChange change : changes) {
-      Dependencies.readBy(change, context.planning()).forEach(context.transaction()::dependOn);
-    }
-    ShardCommands.follow(changes, context);
   }
 
   private long modify(

@@ -259,6 +259,7 @@ final class RunningStatement {
             @Override
             public void indexing(long rows, long total) {
               activity.tell(rows, total);
+              activity.cancellation().check();
             }
           });
     } catch (RuntimeException | Error failure) {

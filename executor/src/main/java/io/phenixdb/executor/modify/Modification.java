@@ -35,7 +35,7 @@ public abstract sealed class Modification implements CompiledModification
         MergeModification,
         LockModification {
   private final ModifyPlan.OfTable plan;
-  private final Operator input;
+  final Operator input;
   final RowEvaluators evaluators;
   private final boolean streams;
 

@@ -6,11 +6,13 @@ import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.BiConsumer;
 
 /**
  * UPDATE. A row that the input names more than once (a join with several partners) is updated by
@@ -75,6 +77,18 @@ public final class UpdateModification extends Modification {
         return count;
       }
     };
+  }
+
+  @Override
+  public void preview(ExecutionContext context, BiConsumer<long[], Batch> results) {
+    try (BatchCursor cursor = input.open(context)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        context.checkCancelled();
+        Batch rows = columns(batch, 1, evaluators.table().columns().size());
+        evaluators.check(rows, Rule.UPDATE_POLICY, context);
+        results.accept(rowIds((LongColumn) batch.column(0)), rows);
+      }
+    }
   }
 
   /** Rows with other values in their first columns. */

@@ -3,6 +3,7 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.Catalog;
+import java.util.function.BiConsumer;
 
 /** An INSERT, UPDATE, DELETE or MERGE, compiled once and run many times. Thread-safe. */
 public interface CompiledModification {
@@ -34,5 +35,13 @@ public interface CompiledModification {
    */
   default void runAll(ExecutionContext context, Batch parameters) {
     throw new UnsupportedOperationException("one execution at a time");
+  }
+
+  /**
+   * Computes and checks the new rows of an UPDATE, and passes them on with the ids of the old ones
+   * instead of writing them.
+   */
+  default void preview(ExecutionContext context, BiConsumer<long[], Batch> results) {
+    throw new UnsupportedOperationException("not an UPDATE");
   }
 }

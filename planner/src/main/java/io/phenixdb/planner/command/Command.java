@@ -54,22 +54,45 @@ public sealed interface Command extends PlannedStatement {
    *
    * @param constants where all existing rows get the same value in each new column, an expression
    *     of it by the column's id; then the modifications need not run
+   * @param onlineSql for each modification an {@link #onlineUpdate}; empty if one changes stored
+   *     values
    */
   record ChangeAndFill(
       List<CatalogChange> changes,
       List<String> fillSql,
       List<CatalogChange> after,
-      Map<Integer, String> constants)
+      Map<Integer, String> constants,
+      List<String> onlineSql)
       implements Command {
+    /**
+     * An UPDATE of the rows from an id on, which both of its parameters give. It only checks rows
+     * and computes new columns.
+     */
+    public static String onlineUpdate(String update, @Nullable String condition) {
+      return update
+          + " WHERE is_new_row(\"$row_id\", ?) AND \"$row_id\" >= ?"
+          + (condition == null ? "" : " AND (" + condition + ")");
+    }
+
     /** Changes for which existing rows are read. */
     public ChangeAndFill(
         List<CatalogChange> changes, List<String> fillSql, List<CatalogChange> after) {
-      this(changes, fillSql, after, Map.of());
+      this(changes, fillSql, after, Map.of(), List.of());
     }
 
     /** Changes with nothing to do behind the statements. */
     public ChangeAndFill(List<CatalogChange> changes, List<String> fillSql) {
       this(changes, fillSql, List.of());
+    }
+
+    /** Changes with UPDATEs of all rows that only check them and compute new columns. */
+    public static ChangeAndFill online(List<CatalogChange> changes, List<String> updates) {
+      return new ChangeAndFill(
+          changes,
+          updates,
+          List.of(),
+          Map.of(),
+          updates.stream().map(update -> onlineUpdate(update, null)).toList());
     }
   }
 

@@ -48,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>With no commit in flight: note the log's end, the catalog and the sequences, and let the
  *       next row of each table begin a new chunk, so that the chunks so far are final.
- *   <li>Write their rows into segments; commits go on.
+ *   <li>Write their rows into segments, and rewrite the segments with column patches; commits go
+ *       on.
  *   <li>Between two applies: put the segments in place of the chunks.
  *   <li>Write the files of vector indexes that have changed enough, sync the log (what segments,
  *       end marks and these files hold must not outlive it), write end marks and manifest.
@@ -166,7 +167,9 @@ final class Checkpointer {
   synchronized void checkpoint() {
     if (directory == null) {
       purge();
-      freeze(store -> store.deltaSize().rows() > Math.max(4096, 2 * store.liveRows()));
+      freeze(store ->
+          store.deltaSize().rows() > Math.max(4096, 2 * store.liveRows())
+              || store.columns().patchedRows() > 4096);
     } else {
       freeze(store -> true);
       retention.truncateBefore(header.applied());
@@ -362,6 +365,15 @@ final class Checkpointer {
 
   private void freeze(TableStore store, TableDefinition table, long boundary, long oldest) {
     SegmentRewrite rewrite = new SegmentRewrite(depot, store, table, segmentRows);
+    for (Segment patched : store.columns().beginCheckpoint(table)) {
+      store.columns().beginRewrite();
+      swap(
+          store,
+          List.of(patched),
+          0,
+          rewrite.write(store.segmentRowIds(patched, oldest), Placement.of(patched)));
+    }
+    store.columns().beginRewrite();
     Placement target = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);
     List<Segment> added = new ArrayList<>();
     long[] rowIds = store.deltaRowIds(0, boundary, oldest, segmentRows);
@@ -390,6 +402,7 @@ final class Checkpointer {
   private void swap(
       TableStore store, List<Segment> replaced, long frozenBelow, List<Segment> added) {
     betweenApplies(store.prepareSwap(replaced, frozenBelow, added));
+    replaced.forEach(segment -> state.snapshots().whenUnpinned(segment::release));
   }
 
   /**
@@ -434,9 +447,10 @@ final class Checkpointer {
     if (journal != null) {
       journal.forceFed();
     }
+    store.columns().beginRewrite();
     List<Segment> added = copy.apply(oldest);
     swap(store, replaced, 0, added);
-    state.snapshots().whenUnpinned(() -> replaced.forEach(Segment::release));
+
     publish();
     return added.stream().mapToLong(Segment::rows).sum();
   }

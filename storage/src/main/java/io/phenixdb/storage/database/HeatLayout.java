@@ -169,7 +169,8 @@ final class HeatLayout {
                       .flatMapToLong(segment -> Arrays.stream(store.segmentRowIds(segment, oldest)))
                       .sorted()
                       .toArray();
-              return new HeatSplit(depot, store, table, segmentRows, tier).write(rowIds);
+              return new HeatSplit(depot, store, store.columns().toWrite(table), segmentRows, tier)
+                  .write(rowIds);
             });
     bytes.spend(2 * sum(replaced, Segment::sizeBytes));
     return rows;

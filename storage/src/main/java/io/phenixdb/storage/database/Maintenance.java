@@ -37,6 +37,8 @@ final class Maintenance {
       // Replaced versions do not fill a segment, so they have a limit of their own.
       TableStore.DeltaSize delta = store.deltaSize();
       due |= Math.max(delta.rows() - delta.endedRows(), delta.endedRows()) >= options.segmentRows();
+      // Patches have no zone maps.
+      due |= store.columns().patchedRows() >= options.segmentRows();
     }
     if ((due && (checkpointer.isBehind() || inMemory)) || checkpointer.isDue()) {
       checkpointLogBytes = logBytes;

@@ -49,11 +49,12 @@ final class SegmentRewrite {
 
   private int writeOne(long[] rowIds, int start, Placement placement, List<Segment> segments)
       throws IOException {
-    ColumnSelection all = ColumnSelection.all(table);
+    TableDefinition written = store.columns().toWrite(table);
+    ColumnSelection all = ColumnSelection.all(written);
     long kept = placement.tier() == Tier.HOT ? depot.keptBytes() : 0;
     int end = Math.min(rowIds.length, start + segmentRows);
     int from = start;
-    try (SegmentDraft draft = new SegmentDraft(depot, table, placement, kept)) {
+    try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept)) {
       while (from < end && !draft.isFull()) {
         CopiedRows block =
             CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end));

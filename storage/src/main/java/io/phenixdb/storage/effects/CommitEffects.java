@@ -9,6 +9,7 @@ import java.util.List;
  *
  * @param commitTimestamp from which the effects are visible
  * @param catalogVersion of the catalog after the changes
+ * @param patches of one table; a commit that has any has no other effects
  */
 public record CommitEffects(
     long transactionId,
@@ -16,11 +17,32 @@ public record CommitEffects(
     long catalogVersion,
     List<CatalogChange> catalogChanges,
     List<SequenceAdvance> sequences,
-    List<TableEffects> tables) {
+    List<TableEffects> tables,
+    List<ColumnPatch> patches) {
+
+  /** Effects without column patches. */
+  public CommitEffects(
+      long transactionId,
+      long commitTimestamp,
+      long catalogVersion,
+      List<CatalogChange> catalogChanges,
+      List<SequenceAdvance> sequences,
+      List<TableEffects> tables) {
+    this(
+        transactionId,
+        commitTimestamp,
+        catalogVersion,
+        catalogChanges,
+        sequences,
+        tables,
+        List.of());
+  }
+
   public CommitEffects {
     catalogChanges = List.copyOf(catalogChanges);
     sequences = List.copyOf(sequences);
     tables = List.copyOf(tables);
+    patches = List.copyOf(patches);
   }
 
   /** Whether this is more than should be in memory at once. */

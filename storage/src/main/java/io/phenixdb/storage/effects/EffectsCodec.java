@@ -42,6 +42,7 @@ public final class EffectsCodec {
   private static final int ENDED = 3;
   private static final int INSERTED = 4;
   private static final int MORE_ENDED = 5;
+  private static final int PATCH = 6;
 
   private EffectsCodec() {}
 
@@ -102,6 +103,14 @@ public final class EffectsCodec {
       for (SequenceAdvance advance : effects.sequences()) {
         out.putByte(SEQUENCE);
         writeSequence(advance, out);
+      }
+      for (ColumnPatch patch : effects.patches()) {
+        out.putByte(PATCH);
+        out.putVarLong(patch.tableId());
+        out.putVarLong(patch.columnId());
+        out.putVarLong(patch.encoded().byteSize());
+        out.putBytes(patch.encoded());
+        schema = patch.schema();
       }
     }
 
@@ -222,7 +231,8 @@ public final class EffectsCodec {
         last.schemaVersion(),
         decoder.changes,
         decoder.sequences,
-        decoder.tables());
+        decoder.tables(),
+        decoder.patches);
   }
 
   private static void writeSequence(SequenceAdvance advance, ByteWriter out) {
@@ -236,7 +246,7 @@ public final class EffectsCodec {
   }
 
   /** Ascending ids as runs: gap to the run before, length. */
-  private static void writeRuns(long[] ids, ByteWriter out) {
+  static void writeRuns(long[] ids, ByteWriter out) {
     out.putVarLong(ids.length);
     long previous = 0;
     for (int i = 0; i < ids.length; ) {
@@ -251,7 +261,7 @@ public final class EffectsCodec {
     }
   }
 
-  private static long[] readRuns(ByteReader in) {
+  static long[] readRuns(ByteReader in) {
     long count = in.getVarLong();
     if (count < 0 || count > Integer.MAX_VALUE - 8) {
       throw in.corrupt("a list of " + count + " rows");
@@ -297,6 +307,7 @@ public final class EffectsCodec {
     private CatalogVersion catalog;
     final List<CatalogChange> changes = new ArrayList<>();
     final List<SequenceAdvance> sequences = new ArrayList<>();
+    final List<ColumnPatch> patches = new ArrayList<>();
     private final Map<Long, EndedRows> ended = new LinkedHashMap<>();
     private final Map<Long, RowIdSet> manyEnded = new LinkedHashMap<>();
     private final Map<Long, List<InsertedRows>> inserted = new LinkedHashMap<>();
@@ -333,6 +344,13 @@ public final class EffectsCodec {
         }
         case MORE_ENDED -> moreEnded(in.getVarLong(), readRuns(in));
         case INSERTED -> rows(in, file);
+        case PATCH ->
+            patches.add(
+                new ColumnPatch(
+                    in.getVarLong(),
+                    (int) in.getVarLong(),
+                    "",
+                    MemorySegment.ofArray(in.getBytes(in.getCount(1)))));
         default -> throw in.corrupt("an item of unknown kind");
       }
     }

@@ -367,6 +367,14 @@ public interface Transaction extends AutoCloseable {
   @MethodId(1897445768)
   void change(CatalogChange change);
 
+  /**
+   * Begins catalog changes that work on rows beside other writers, where the engine can do that.
+   */
+  @MethodId(1301)
+  default SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
+    return this::change;
+  }
+
   /** An id for a new catalog object; never handed out twice. */
   @MethodId(318088651)
   long newObjectId();

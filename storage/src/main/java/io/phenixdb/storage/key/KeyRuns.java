@@ -4,6 +4,7 @@ import io.phenixdb.storage.file.ScratchFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
@@ -112,5 +113,20 @@ public record KeyRuns(List<MappedRun> all, long below) {
       }
     }
     return 0;
+  }
+
+  /** Reports each row whose key another row in these runs has too, and rarely others. */
+  public void forEachRepeated(LongConsumer rowIds) {
+    long previousHash = 0;
+    long previousRowId = 0;
+    for (RunMerge merge = RunMerge.ofAll(all); merge.next(); ) {
+      long hash = merge.key().hash();
+      if (previousRowId != 0 && hash == previousHash) {
+        rowIds.accept(previousRowId);
+        rowIds.accept(merge.rowId());
+      }
+      previousHash = hash;
+      previousRowId = merge.rowId();
+    }
   }
 }

@@ -5,14 +5,13 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.effects.ColumnPatch;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.effects.EffectsCodec;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.TableEffects;
-import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.log.CommitLog;
@@ -20,8 +19,10 @@ import io.phenixdb.storage.table.KeySpill;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -149,6 +150,11 @@ public final class DatabaseState {
     return store != null && store.tableId() == id ? store : tables.get(id);
   }
 
+  /** The rows of a table that the newest snapshot sees. */
+  public long liveRows(long tableId) {
+    return table(tableId) instanceof TableStore store ? store.liveRows() : 0;
+  }
+
   /** All tables by ascending id. */
   public List<TableStore> tables() {
     return tables.values().stream()
@@ -185,7 +191,7 @@ public final class DatabaseState {
       List<TableStore> stores) {
     namedCommits.startAfter(timestamp);
     stores.forEach(store -> tables.put(store.tableId(), store));
-    reconcile(CatalogVersion.empty(), catalog, PreparedIndexes.NONE);
+    reconcile(CatalogVersion.empty(), catalog, timestamp, PreparedIndexes.NONE);
     ceilings.forEach(this::restoreSequence);
     published = new Published(timestamp, catalog);
   }
@@ -211,30 +217,25 @@ public final class DatabaseState {
   }
 
   /**
-   * Builds the indexes that a commit's definitions need, before it is logged: what finds no memory
-   * then fails that commit alone. Afterwards it could neither be refused nor done. Called by
-   * whoever may apply, while no commit is in flight.
+   * Completes the indexes that a commit's definitions need, before it is logged: what finds no
+   * memory then fails that commit alone. Called by whoever may apply, while no commit is in flight.
    *
-   * @param watcher told how far they are
    * @throws DatabaseException 53200 when there is no memory for them; nothing has changed
    */
-  public void prepare(CommitEffects effects, CommitWait watcher) {
+  public void prepare(CommitEffects effects, IndexBuilds builds) {
     var unused = takePrepared(effects);
-    CatalogVersion before = published.catalog();
-    CatalogVersion after = after(effects);
-    if (after != before) {
-      try {
-        prepared =
-            PreparedIndexes.build(
-                this, effects, before, after, following, new IndexingCount(watcher));
-      } catch (OutOfMemoryError e) {
-        throw new DatabaseException(
-            SqlState.OUT_OF_MEMORY,
-            "nothing was changed, there is no memory for the indexes that the definition needs; give"
-                + " the JVM a larger heap",
-            e);
+    prepared = builds.finish(after(effects), effects.commitTimestamp());
+  }
+
+  /** How far some tables have come. Only between two applies. */
+  public Watermark watermark(Set<Long> tableIds) {
+    Map<Long, Long> below = new HashMap<>();
+    for (long id : tableIds) {
+      if (table(id) instanceof TableStore store) {
+        below.put(id, store.settledBelow());
       }
     }
+    return new Watermark(published.timestamp(), below);
   }
 
   /** What was built for a commit. If it was for another one, the log has refused that. */
@@ -269,7 +270,11 @@ public final class DatabaseState {
     CatalogVersion catalog = after(effects);
     PreparedIndexes ready = takePrepared(effects);
     if (catalog != before) {
-      reconcile(before, catalog, ready);
+      reconcile(before, catalog, effects.commitTimestamp(), ready);
+      followers.adopt(ready.derived());
+    }
+    if (!effects.patches().isEmpty()) {
+      effects.patches().forEach(this::patch);
     }
     effects.sequences().forEach(this::restoreSequence);
     for (TableEffects table : effects.tables()) {
@@ -283,13 +288,21 @@ public final class DatabaseState {
       }
     }
     if (following && catalog != before) {
-      followers.adopt(ready.derived());
       followers.reconcile(catalog, effects.commitTimestamp());
       keepForOtherNodes(effects.commitTimestamp(), catalog);
     }
     published = new Published(effects.commitTimestamp(), catalog);
     namedCommits.add(effects.transactionId(), effects.commitTimestamp());
     commits.signal();
+  }
+
+  private void patch(ColumnPatch patch) {
+    // If the column is never committed, no other one may find its values.
+    long known = nextObjectId;
+    nextObjectId = Math.max(known, patch.columnId() + 1L);
+    if (tables.get(patch.tableId()) instanceof TableStore store) {
+      store.columns().add(patch);
+    }
   }
 
   /**
@@ -332,13 +345,17 @@ public final class DatabaseState {
         || !before.indexesOf(table.id()).equals(after.indexesOf(table.id()));
   }
 
-  private void reconcile(CatalogVersion before, CatalogVersion after, PreparedIndexes ready) {
+  private void reconcile(
+      CatalogVersion before, CatalogVersion after, long timestamp, PreparedIndexes ready) {
     nextObjectId = Math.max(nextObjectId, ObjectIds.next(after.contents()));
     for (TableDefinition table : after.storedTables()) {
       TableStore store = tables.computeIfAbsent(table.id(), this::newStore);
       if (isChanged(table, before, after)) {
         // As whoever logged the change did: rows of one chunk have the same columns.
         var unused = store.alignRowIds();
+        if (before.table(table.id()) instanceof TableDefinition old) {
+          store.columns().altered(old, table, timestamp);
+        }
         List<StoredIndex> built = ready.ofTables().get(table.id());
         store
             .keys()

@@ -32,7 +32,6 @@ import io.phenixdb.storage.vector.StructureReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,33 +118,10 @@ public final class IndexFollowers {
     });
   }
 
-  /**
-   * Builds the indexes that a catalog has in addition, over tables that are there, but for some
-   * tables. Nothing follows them yet; the caller gives them to {@link #adopt} or closes them.
-   */
-  Map<Long, DerivedIndex> buildMissing(
-      CatalogVersion catalog, long timestamp, Set<Long> except, IndexingCount count) {
-    Map<Long, Plan> plans = plans(catalog);
-    plans.keySet().removeAll(indexes.keySet());
-    plans
-        .values()
-        .removeIf(plan ->
-            plan.tables().stream()
-                .anyMatch(
-                    table -> stores.apply(table.id()) == null || except.contains(table.id())));
-    for (Plan plan : plans.values()) {
-      for (TableDefinition table : plan.tables()) {
-        TableStore store = stores.apply(table.id());
-        count.expect(store == null ? 0 : store.liveRows());
-      }
-    }
-    Map<Long, DerivedIndex> built = new HashMap<>();
-    try {
-      plans.forEach((id, plan) -> built.put(id, build(plan, timestamp, count::read)));
-      return built;
-    } catch (RuntimeException | Error e) {
-      built.values().forEach(DerivedIndex::close);
-      throw e;
+  /** Gives a new index the rows that were committed between two watermarks. */
+  void catchUp(DerivedIndex index, Plan plan, Watermark from, Watermark to, LongConsumer read) {
+    for (TableDefinition table : plan.tables()) {
+      feed(index, table, from.below(table.id()), to.timestamp(), EnumSet.allOf(Tier.class), read);
     }
   }
 
@@ -159,10 +135,10 @@ public final class IndexFollowers {
    *
    * @param tables in the order in which it is given their rows
    */
-  private record Plan(String name, Supplier<DerivedIndex> create, List<TableDefinition> tables) {}
+  record Plan(String name, Supplier<DerivedIndex> create, List<TableDefinition> tables) {}
 
   /** How each index of a catalog is made, by its id. */
-  private Map<Long, Plan> plans(CatalogVersion catalog) {
+  Map<Long, Plan> plans(CatalogVersion catalog) {
     Map<Long, Plan> plans = new LinkedHashMap<>();
     catalog.vectorIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
     catalog.textIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
@@ -217,7 +193,7 @@ public final class IndexFollowers {
     return build(plan, timestamp, rows -> {});
   }
 
-  private DerivedIndex build(Plan plan, long timestamp, LongConsumer read) {
+  DerivedIndex build(Plan plan, long timestamp, LongConsumer read) {
     DerivedIndex index = plan.create().get();
     Set<Tier> all = EnumSet.allOf(Tier.class);
     inTheMaking.put(index, 0L);

@@ -99,6 +99,7 @@ public record ColumnSelection(
     for (int i = 0; i < blocks.length; i++) {
       boolean asked =
           blocks[i] instanceof SegmentBlock block
+              && !block.isPatched()
               && lookups.add(i, block.segment(), block.number());
       if (!asked && blocks[i].isResident(ids)) {
         columns[i] = resident(column, blocks[i]);

@@ -1,14 +1,39 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.type.DataType;
+import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A page whose rows are in a delta chunk, at the position that their id says. */
-record DeltaPage(DeltaChunk chunk) implements RowPage, RowBlock {
+final class DeltaPage extends PatchedBlock implements RowPage {
+  private final DeltaChunk chunk;
+  private final long firstRowId;
+
+  DeltaPage(DeltaChunk chunk, long firstRowId) {
+    this.chunk = chunk;
+    this.firstRowId = firstRowId;
+  }
+
+  DeltaChunk chunk() {
+    return chunk;
+  }
+
+  @Override
+  IntToLongFunction rowIdsByPosition() {
+    return position -> firstRowId + position;
+  }
+
+  @Override
+  ColumnVector storedValues(int columnId, DataType type, int[] positions, int count) {
+    return chunk.has(columnId)
+        ? chunk.column(columnId, type, rows()).gather(positions, count)
+        : NullColumns.of(type, count);
+  }
 
   static int position(long rowId) {
     return (int) (rowId - 1) & (DeltaChunk.ROWS - 1);
@@ -51,12 +76,14 @@ record DeltaPage(DeltaChunk chunk) implements RowPage, RowBlock {
 
   @Override
   public ColumnVector column(int columnId, DataType type, int rows) {
-    return chunk.column(columnId, type, rows);
+    return isPatched(columnId)
+        ? patchedColumn(columnId, type, rows)
+        : chunk.column(columnId, type, rows);
   }
 
   @Override
   public IntUnaryOperator valueSizes(int columnId, DataType type) {
-    return chunk.valueSizes(columnId, type);
+    return isPatched(columnId) ? patchedSizes(columnId) : chunk.valueSizes(columnId, type);
   }
 
   @Override
@@ -66,12 +93,12 @@ record DeltaPage(DeltaChunk chunk) implements RowPage, RowBlock {
 
   @Override
   public boolean has(int columnId) {
-    return chunk.has(columnId);
+    return chunk.has(columnId) || isPatched(columnId);
   }
 
   @Override
-  public ColumnVector residentColumn(int columnId, DataType type) {
-    return chunk.column(columnId, type, chunk.count());
+  public @Nullable ColumnVector residentColumn(int columnId, DataType type) {
+    return isPatched(columnId) ? null : chunk.column(columnId, type, chunk.count());
   }
 
   @Override

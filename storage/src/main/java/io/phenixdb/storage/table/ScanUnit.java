@@ -124,6 +124,11 @@ interface ScanUnit {
     }
 
     @Override
+    public long encodedBytes(int columnId) {
+      return block.isPatched() ? (long) count * block.patchedBytes(columnId) : 0;
+    }
+
+    @Override
     public long rowId(int row) {
       return firstRowId + row;
     }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,17 @@ final class SegmentPlace {
     return blocks;
   }
 
+  boolean isPatched() {
+    for (SegmentBlock block : blocks) {
+      if (block.isPatched()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** A block of a segment; compared by identity. */
-  static final class SegmentBlock implements RowBlock, ScanUnit {
+  static final class SegmentBlock extends PatchedBlock implements ScanUnit {
     private final Segment segment;
     private final int block;
     private final long maxBegin;
@@ -66,6 +76,9 @@ final class SegmentPlace {
 
     @Override
     public ColumnVector column(int columnId, DataType type, int rows) {
+      if (isPatched(columnId)) {
+        return patchedColumn(columnId, type, rows);
+      }
       ColumnVector column = segment.column(block, columnId, type);
       if (rows == column.size()) {
         return column;
@@ -78,23 +91,33 @@ final class SegmentPlace {
     }
 
     @Override
-    public ColumnVector values(int columnId, DataType type, int[] positions, int count) {
+    IntToLongFunction rowIdsByPosition() {
+      if (segment.isDense(block)) {
+        long first = firstRowId();
+        return position -> first + position;
+      }
+      long[] rowIds = segment.rowIds(block);
+      return position -> rowIds[position];
+    }
+
+    @Override
+    ColumnVector storedValues(int columnId, DataType type, int[] positions, int count) {
       return segment.values(block, columnId, type, positions, count);
     }
 
     @Override
     public IntUnaryOperator valueSizes(int columnId, DataType type) {
-      return segment.valueSizes(block, columnId);
+      return isPatched(columnId) ? patchedSizes(columnId) : segment.valueSizes(block, columnId);
     }
 
     @Override
     public boolean has(int columnId) {
-      return segment.has(columnId);
+      return segment.has(columnId) || isPatched(columnId);
     }
 
     @Override
     public @Nullable ColumnVector residentColumn(int columnId, DataType type) {
-      return segment.residentColumn(block, columnId, type);
+      return isPatched(columnId) ? null : segment.residentColumn(block, columnId, type);
     }
 
     @Override
@@ -218,12 +241,14 @@ final class SegmentPlace {
 
     @Override
     public @Nullable ZoneMap zone(int columnId) {
-      return segment.zone(block, columnId);
+      return isPatched(columnId) ? null : segment.zone(block, columnId);
     }
 
     @Override
     public long encodedBytes(int columnId) {
-      return segment.encodedBytes(block, columnId);
+      return isPatched(columnId)
+          ? (long) rows() * patchedBytes(columnId)
+          : segment.encodedBytes(block, columnId);
     }
   }
 }

@@ -22,7 +22,9 @@ final class SingleRow {
       ColumnSelection selection, RowBlock block, int offset) {
     int[] ids = selection.ids();
     @Nullable ColumnVector[] columns = new ColumnVector[ids.length];
-    if (block instanceof SegmentPlace.SegmentBlock stored && selection.initial() == null) {
+    if (block instanceof SegmentPlace.SegmentBlock stored
+        && selection.initial() == null
+        && !stored.isPatched()) {
       CacheLookups.readColumns(stored.segment(), stored.number(), ids, selection.types(), columns);
     } else {
       for (int i = 0; i < ids.length; i++) {

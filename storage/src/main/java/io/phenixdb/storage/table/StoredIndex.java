@@ -27,7 +27,15 @@ public final class StoredIndex {
   /** Whether the index counts against the memory budget. Guarded by this. */
   private boolean adopted;
 
+  private volatile boolean wasAdopted;
+
   private volatile long countedBytes;
+
+  /** Rows from this id on are left out, because they may still lack their values. */
+  private volatile long limit = Long.MAX_VALUE;
+
+  /** How far {@link #build} has come; 0 before its first call. */
+  private long builtBelow;
 
   StoredIndex(IndexColumns columns, boolean hashed, TableStore store, KeySpill spill) {
     this.columns = columns;
@@ -46,35 +54,49 @@ public final class StoredIndex {
     return index;
   }
 
-  /** Indexes the rows that the table has. Writer only. */
-  void build(LongConsumer read) {
+  /** Leaves out the rows from an id on, until the next call. */
+  public void limitTo(long below) {
+    limit = below;
+  }
+
+  /**
+   * Indexes the rows that the table has gained since the last call, while commits go on. Only
+   * before the table adopts the index.
+   *
+   * @param read told how many more rows it has read; may throw to cancel
+   */
+  public void build(LongConsumer read) {
     progress = read;
     try {
       OrderedIndex ordered = index.ordered();
-      ordered.adopt(spill.saved().of(store.tableId(), this));
-      long saved = ordered.files().below();
-      if (spill.isFull(saved == 0 ? store.liveRows() : store.appliedBelow() - saved)) {
-        ordered.moveToFiles(store.appliedBelow());
+      if (builtBelow == 0) {
+        ordered.adopt(spill.saved().of(store.tableId(), this));
+      }
+      long from = Math.max(builtBelow, ordered.files().below());
+      long below = Math.min(limit, store.settledBelow());
+      if (spill.isFull(from == 0 ? store.liveRows() : below - from)) {
+        ordered.moveToFiles(below);
       } else if (index.isHashed()) {
-
-        hash(saved);
+        hash(from, below);
       } else {
         ordered.sortNewRows();
       }
+      builtBelow = below;
     } finally {
       progress = rows -> {};
     }
   }
 
-  /** Adds the rows with ids from {@code first} on to the hash table. Writer only. */
-  void hash(long first) {
+  /** Adds the rows with ids in {@code [first, below)} to the hash table. Writer only. */
+  void hash(long first, long below) {
     KeyEncoder encoder = new KeyEncoder();
-    for (ScanUnit unit : ScanUnit.between(store.contents(), first, store.appliedBelow())) {
+    for (ScanUnit unit : ScanUnit.between(store.contents(), first, below)) {
       ColumnVector[] key = columns.read(unit.block(), unit.count());
       long[] rowIds = new long[unit.count()];
       boolean all = true;
       for (int row = 0; row < rowIds.length; row++) {
-        rowIds[row] = unit.end(row) > 0 && unit.rowId(row) >= first ? unit.rowId(row) : 0;
+        long rowId = unit.rowId(row);
+        rowIds[row] = unit.end(row) > 0 && rowId >= first && rowId < below ? rowId : 0;
         all &= rowIds[row] != 0;
       }
       if (all) {
@@ -90,9 +112,15 @@ public final class StoredIndex {
     }
   }
 
+  /** Whether the table has or had it. */
+  public boolean wasAdopted() {
+    return wasAdopted;
+  }
+
   /** Starts or stops counting the index against the memory budget. */
   synchronized void setAdopted(boolean counted) {
     adopted = counted;
+    wasAdopted = true;
     count();
   }
 
@@ -112,7 +140,7 @@ public final class StoredIndex {
   private final class Rows implements IndexedRows {
     @Override
     public long below() {
-      return store.settledBelow();
+      return Math.min(limit, store.settledBelow());
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,9 @@ public final class TableKeys {
   private long liveRowsSeen;
   private long deadRowsSwept;
   private long commitMaintained = -1;
-  private boolean postponed;
+
+  /** Whether there is work left for {@link #maintain} even without new rows. */
+  private volatile boolean postponed;
 
   /** The columns of an index that a definition needs, and whether they are a unique key. */
   private record Needed(IndexColumns columns, boolean unique) {}
@@ -65,6 +67,11 @@ public final class TableKeys {
 
   /** The index over exactly these columns, or else one that begins with them, or null. */
   public @Nullable StoredIndex find(IndexColumns columns) {
+    return find(columns, indexes);
+  }
+
+  /** The same among some indexes. */
+  public static @Nullable StoredIndex find(IndexColumns columns, StoredIndex[] indexes) {
     StoredIndex found = null;
     for (StoredIndex index : indexes) {
       if (index.columns().startWith(columns)) {
@@ -107,33 +114,28 @@ public final class TableKeys {
    * Nothing has changed when this fails. Writer only.
    */
   public List<StoredIndex> needed(TableDefinition table, Collection<IndexDefinition> definitions) {
-    return needed(table, definitions, rows -> {}, rows -> {});
+    List<StoredIndex> needed = planned(table, definitions, List.of());
+    needed.stream().filter(index -> !index.wasAdopted()).forEach(index -> index.build(_ -> {}));
+    return needed;
   }
 
   /**
-   * The same, with progress reports.
-   *
-   * @param expected told how many rows it is about to read
-   * @param read told how many more it has read
+   * The indexes that a definition needs: those of the table, those of {@code begun}, and empty
+   * ones.
    */
-  public List<StoredIndex> needed(
-      TableDefinition table,
-      Collection<IndexDefinition> definitions,
-      LongConsumer expected,
-      LongConsumer read) {
-    List<StoredIndex> needed = new ArrayList<>();
+  public List<StoredIndex> planned(
+      TableDefinition table, Collection<IndexDefinition> definitions, List<StoredIndex> begun) {
+    List<StoredIndex> planned = new ArrayList<>();
     for (Needed wanted : required(table, definitions)) {
-      StoredIndex index = find(wanted.columns);
-      if (index == null
-          || !index.columns().sameAs(wanted.columns)
-          || (wanted.unique && !index.index().isHashed())) {
-        index = new StoredIndex(wanted.columns, wanted.unique, store, spill);
-        expected.accept(store.liveRows());
-        index.build(read);
-      }
-      needed.add(index);
+      planned.add(
+          Stream.concat(all().stream(), begun.stream())
+              .filter(index ->
+                  index.columns().sameAs(wanted.columns)
+                      && (!wanted.unique || index.index().isHashed()))
+              .findFirst()
+              .orElseGet(() -> new StoredIndex(wanted.columns, wanted.unique, store, spill)));
     }
-    return needed;
+    return planned;
   }
 
   private static List<Needed> required(
@@ -178,6 +180,7 @@ public final class TableKeys {
     }
     wanted.forEach(index -> index.setAdopted(true));
     indexes = wanted.toArray(StoredIndex[]::new);
+    postponed = true;
   }
 
   /** Stops counting the indexes of a dropped table against the memory budget. */
@@ -318,7 +321,7 @@ public final class TableKeys {
           sweep(index, Runnable::run);
         } catch (DatabaseException e) {
           LOGGER.warn("keys of table {} stay in memory: {}", store.tableId(), e.getMessage());
-          index.hash(first);
+          index.hash(first, store.appliedBelow());
           index.resized();
         }
       }

@@ -207,7 +207,7 @@ public final class TableScan implements BatchCursor {
     for (SegmentPlace place : contents.segments()) {
       RowRange rows =
           request.tiers().contains(place.segment().tier()) ? sortedRange(place.segment()) : null;
-      if (rows == null) {
+      if (rows == null || place.isPatched()) {
         place.blocks().forEach(block -> all.add(Slice.all(block)));
       } else {
         addBlocks(place, rows, all);

@@ -42,6 +42,7 @@ public final class TableStore {
   private final long tableId;
   private final HotBudget hotBudget;
   private final TableKeys keys;
+  private final TableColumns columns = new TableColumns(this);
   private volatile TableContents contents = TableContents.EMPTY;
   private volatile long lastCommitTimestamp;
   private volatile long restoredTimestamp;
@@ -160,7 +161,8 @@ public final class TableStore {
     return appliedBelow;
   }
 
-  long settledBelow() {
+  /** Above the ids of all rows whose commits are applied. */
+  public long settledBelow() {
     return settledBelow;
   }
 
@@ -245,6 +247,16 @@ public final class TableStore {
   /** The indexes over keys. */
   public TableKeys keys() {
     return keys;
+  }
+
+  /** The columns that are being added or were dropped. */
+  public TableColumns columns() {
+    return columns;
+  }
+
+  /** The row versions that ended after a live snapshot. */
+  public List<EndedRows> endedSince(long snapshot) {
+    return recentEnds.since(snapshot);
   }
 
   // ---- Changes: writer only ----
@@ -390,7 +402,7 @@ public final class TableStore {
   }
 
   private DeltaChunk addChunk(int page, DeltaChunk chunk) {
-    contents = contents.withPage(page, new DeltaPage(chunk));
+    contents = contents.withPage(page, new DeltaPage(chunk, TableContents.firstRowId(page)));
     return chunk;
   }
 
@@ -488,7 +500,9 @@ public final class TableStore {
     swap.copyEnds(oldestSnapshot);
     return () -> {
       long deltaBytes = deltaSize().bytes();
-      contents = swap.complete(contents, recentEnds.since(preparedAt), oldestSnapshot);
+      TableContents after = swap.complete(contents, recentEnds.since(preparedAt), oldestSnapshot);
+      columns.endRewrite(added, after);
+      contents = after;
       frozenBelow = Math.max(frozenBelow, newFrozenBelow);
       hotBudget.addDelta(deltaSize().bytes() - deltaBytes);
     };

@@ -23,7 +23,7 @@ public final class BranchCommit {
     this.branch = branch;
     this.local = branch.local();
     this.sequencer = local.system().sequencer();
-    sequencer.makeRoom(local.writeSet());
+    sequencer.prepare(local, CommitWait.SLEEPING);
   }
 
   /** Tries for some time to lock the sequencer. */
@@ -77,7 +77,7 @@ public final class BranchCommit {
   /** Appends the branch to the log, after an intent if other shards take part. */
   public Appended append(long timestamp, @Nullable LogRecord intent) {
     sequencer.timestamps().startAbove(timestamp);
-    CommitSequencer.Staged staged = sequencer.stage(local, timestamp, CommitWait.SLEEPING);
+    CommitSequencer.Staged staged = sequencer.stage(local, timestamp);
     branch.setEffects(staged.effects());
     InFlight flight =
         sequencer.track(

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -18,7 +19,9 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.type.EnumType;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +39,10 @@ final class ChangeFootprint {
   /**
    * How a change needs a table.
    *
-   * @param readsRows whether it must see all committed rows
+   * @param readsRows whether the snapshot of its statement must have all committed rows
    */
   record TableUse(LockMode mode, boolean readsRows) {
-    private TableUse and(TableUse other) {
+    TableUse and(TableUse other) {
       return new TableUse(
           mode.compareTo(other.mode) >= 0 ? mode : other.mode, readsRows || other.readsRows);
     }
@@ -49,6 +52,16 @@ final class ChangeFootprint {
     this.before = before;
     this.after = after;
     add(change);
+  }
+
+  /** The same where new constraints are validated at the snapshot of the statement. */
+  static ChangeFootprint withShards(
+      CatalogChange change, CatalogVersion before, CatalogVersion after) {
+    ChangeFootprint footprint = new ChangeFootprint(change, before, after);
+    for (NewConstraint constraint : NewConstraint.of(change, before, after)) {
+      constraint.tableIds().forEach(id -> footprint.use(id, LockMode.SHARE_ROW_EXCLUSIVE, true));
+    }
+    return footprint;
   }
 
   Map<Claim, LockStrength> objects() {
@@ -76,7 +89,7 @@ final class ChangeFootprint {
         IndexDefinition index = create.index();
         index(index.id(), index.name(), index.tableId());
         if (index.constraint() != null) {
-          use(index.tableId(), LockMode.SHARE_ROW_EXCLUSIVE, true);
+          use(index.tableId(), LockMode.SHARE_ROW_EXCLUSIVE, false);
         }
       }
       case CatalogChange.CreateVectorIndex create ->
@@ -150,13 +163,26 @@ final class ChangeFootprint {
       use(table.id(), LockMode.SHARE_UPDATE_EXCLUSIVE, false);
       return;
     }
-    use(table.id(), LockMode.ACCESS_EXCLUSIVE, true);
+    use(table.id(), LockMode.ACCESS_EXCLUSIVE, regroupsRows(old, table));
     for (ForeignKeyDefinition key : table.foreignKeys()) {
       if (!key.isIn(old)) {
-        use(key.referencedTableId(), LockMode.SHARE_ROW_EXCLUSIVE, !key.notValid());
+        use(key.referencedTableId(), LockMode.SHARE_ROW_EXCLUSIVE, false);
       }
     }
     before.childrenOf(table.id()).forEach(this::writeIfChanged);
+  }
+
+  /** Whether the statement around a change has moved, removed or dated the rows of its snapshot. */
+  private static boolean regroupsRows(TableDefinition old, TableDefinition table) {
+    return !partitionIds(old).equals(partitionIds(table))
+        || !Objects.equals(old.versioning(), table.versioning())
+        || !Objects.equals(old.continuous(), table.continuous());
+  }
+
+  private static List<Long> partitionIds(TableDefinition table) {
+    return table.partitioning() == null
+        ? List.of()
+        : table.partitioning().all().map(Partitioning.Partition::viewId).toList();
   }
 
   private void define(TableDefinition table, @Nullable TableDefinition old) {
@@ -197,7 +223,7 @@ final class ChangeFootprint {
         writeIfChanged(table);
         if (type.isDomain()
             && table.columns().stream().anyMatch(column -> hasDomain(column, type.id()))) {
-          use(table.id(), LockMode.SHARE_ROW_EXCLUSIVE, true);
+          use(table.id(), LockMode.SHARE_ROW_EXCLUSIVE, false);
         }
       }
     }

@@ -98,27 +98,32 @@ public final class CommitSequencer {
    */
   long commit(EngineTransaction transaction, CommitWait wait) {
     long start = System.nanoTime();
-    makeRoom(transaction.writeSet());
+    prepare(transaction, wait);
     Runnable afterwards = prepareOwnKeys(transaction.writeSet());
     InFlight flight;
     try {
       sequencerLock.lock();
       try {
-        flight = propose(transaction, wait);
+        flight = propose(transaction);
       } finally {
         sequencerLock.unlock();
       }
-      if (!flight.future.isDone()) {
-        log.advance(flight.durability);
-      }
-      wait.await(flight.told);
-      flight.requireApplied();
+      await(flight, wait);
     } catch (DatabaseException e) {
       countFailure(e);
       throw e;
     }
     finish(afterwards, start);
     return flight.timestamp;
+  }
+
+  /** Waits until a proposed commit is durable and applied. */
+  void await(InFlight flight, CommitWait wait) {
+    if (!flight.future.isDone()) {
+      log.advance(flight.durability);
+    }
+    wait.await(flight.told);
+    flight.requireApplied();
   }
 
   /** Makes the keys of new schemas; returns what {@link SchemaKeys#prepare} does. */
@@ -148,8 +153,13 @@ public final class CommitSequencer {
     return changes.isEmpty() ? null : schemaKeys.prepareReplicated(changes);
   }
 
-  /** Of many rows at once the keys would double tables that could have been moved into files. */
-  void makeRoom(WriteSet writes) {
+  /** Does the long work of a commit before it takes the sequencer's lock. */
+  void prepare(EngineTransaction transaction, CommitWait wait) {
+    WriteSet writes = transaction.writeSet();
+    if (writes.hasCatalogChanges()) {
+      transaction.definitions().catchUp(wait);
+    }
+    // The keys of many rows would double hash tables that could have been moved into files.
     for (TableWriteSet own : writes.tables()) {
       TableStore store =
           own.standingCount() < EffectsBuilder.MIN_ALIGNED_ROWS ? null : state.table(own.tableId());
@@ -164,14 +174,13 @@ public final class CommitSequencer {
     return lockRules;
   }
 
-  private InFlight propose(EngineTransaction transaction, CommitWait wait) {
+  private InFlight propose(EngineTransaction transaction) {
     validator().validate(transaction);
     transaction.system().requireUnsharded();
     Staged staged =
         stage(
             transaction,
-            nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())),
-            wait);
+            nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())));
     Durability durability = transaction.durability();
     return track(staged, enqueue(staged, null, durability), durability, false);
   }
@@ -221,11 +230,11 @@ public final class CommitSequencer {
       HeapRoom.Reservation room) {}
 
   /** Makes all that a validated commit needs. If it is not logged, the caller releases its room. */
-  Staged stage(EngineTransaction transaction, long timestamp, CommitWait wait) {
+  Staged stage(EngineTransaction transaction, long timestamp) {
     CommitEffects effects = effectsBuilder.effects(transaction, timestamp);
     if (!effects.catalogChanges().isEmpty()) {
       betweenApplies(() -> {
-        state.prepare(effects, wait);
+        transaction.definitions().prepare(effects);
         return effects;
       });
     }
@@ -276,7 +285,7 @@ public final class CommitSequencer {
     return flight;
   }
 
-  private void add(InFlight flight) {
+  void add(InFlight flight) {
     if (log.isShared()) {
       flight.told = flight.done.copy();
     }

@@ -19,7 +19,6 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a transaction may commit against what others have committed since its snapshot.
@@ -88,10 +87,10 @@ final class CommitValidator {
       ColumnVector[] key = TransactionReader.columns(keys);
       BitSet found = new BitSet();
       for (int row = 0; row < keys.size(); row++) {
-        boolean stands = stands(table.id(), probe, key, row, transaction.writeSet());
+        boolean stands = stands(table.id(), probe, key, row, transaction);
         if (!stands && inFlight.bringKey(table.id(), probe, key, row, encoder)) {
           drain.run(); // That commit may be replacing the row at this moment, or may still abort.
-          stands = stands(table.id(), probe, key, row, transaction.writeSet());
+          stands = stands(table.id(), probe, key, row, transaction);
         }
         found.set(row, stands);
       }
@@ -105,12 +104,12 @@ final class CommitValidator {
       }
       KeyProbe probe = new KeyProbe(table, key.columns());
       ColumnVector[] columns = TransactionReader.columns(values);
-      TableWriteSet own = transaction.writeSet().find(table.id());
+
       for (int row = 0; row < values.size(); row++) {
         if (inFlight.bringKey(table.id(), probe, columns, row, encoder)) {
           drain.run(); // That commit may still abort.
         }
-        if (isCommitted(table.id(), probe, columns, row, own)) {
+        if (isCommitted(table.id(), probe, columns, row, transaction)) {
           throw UniqueKeys.violation(table, key, columns, row);
         }
       }
@@ -330,19 +329,20 @@ final class CommitValidator {
 
   /** Whether a row with the key will stand once these writes are committed. */
   private boolean stands(
-      long tableId, KeyProbe probe, ColumnVector[] key, int row, WriteSet writes) {
-    TableWriteSet own = writes.find(tableId);
+      long tableId, KeyProbe probe, ColumnVector[] key, int row, EngineTransaction transaction) {
+    TableWriteSet own = transaction.writeSet().find(tableId);
     if (own != null && own.find(probe.columns, key, row, encoder) != 0) {
       return true;
     }
-    return isCommitted(tableId, probe, key, row, own);
+    return isCommitted(tableId, probe, key, row, transaction);
   }
 
   /** Whether a committed row has the key, and the transaction has not ended it. */
   private boolean isCommitted(
-      long tableId, KeyProbe probe, ColumnVector[] key, int row, @Nullable TableWriteSet own) {
+      long tableId, KeyProbe probe, ColumnVector[] key, int row, EngineTransaction transaction) {
+    TableWriteSet own = transaction.writeSet().find(tableId);
     TableStore store = state.table(tableId);
-    StoredIndex index = store == null ? null : store.keys().find(probe.columns);
+    StoredIndex index = store == null ? null : transaction.index(store, probe.columns);
     return store != null
         && index != null
         && index

@@ -7,7 +7,6 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ConstraintModes;
-import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -22,6 +21,7 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -41,6 +41,8 @@ import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SequenceState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
@@ -83,6 +85,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private RowRules rowRules = RowRules.NONE;
   private final Participation participation = new Participation();
   private @Nullable ConstraintScope scope;
+  private @Nullable PendingDefinitions definitions;
   private boolean branch;
   private boolean ended;
 
@@ -653,23 +656,37 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void change(CatalogChange change) {
     checkWritable();
-    CatalogVersion before = writes.catalog();
-    CatalogVersion after = before.apply(change, system.nextPrivateVersion());
-    ChangeFootprint footprint = new ChangeFootprint(change, before, after);
-    schemaLocks.lockTables(footprint);
-    footprint.objects().forEach(schemaLocks::lockObject);
-    new CatalogChecks(this, system).check(change, before, after);
-    if (change instanceof CatalogChange.SetDistribution set) {
-      new StaleSpans(this).redistributed(set.distribution().tableId());
+    if (branch) {
+      definitions().changeWithShards(change);
+    } else {
+      new OnlineChange(this, SchemaChange.Watcher.NONE).runAlone(change);
     }
-    adopt(change, after);
-    if (change instanceof CatalogChange.CreateTable create) {
-      new StaleSpans(this).created(create.table());
-    } else if (change instanceof CatalogChange.AlterTable alter
-        && alter.table().continuous() instanceof ContinuousAggregate continuous
-        && before.table(continuous.staleTableId()) == null) {
-      new StaleSpans(this).created(alter.table());
+  }
+
+  @Override
+  public SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
+    return new OnlineChange(this, watcher);
+  }
+
+  PendingDefinitions definitions() {
+    if (definitions == null) {
+      definitions = new PendingDefinitions(this);
     }
+    return definitions;
+  }
+
+  /** An index over committed rows that a table has, or that this transaction has built for it. */
+  @Nullable StoredIndex index(TableStore store, IndexColumns columns) {
+    StoredIndex index = store.keys().find(columns);
+    return index != null || definitions == null
+        ? index
+        : definitions.newIndex(store.tableId(), columns);
+  }
+
+  /** Reads the rows of a newer snapshot, and returns to its own. */
+  void readAt(long timestamp, Runnable work) {
+    snapshot.visit(timestamp, work);
+    readers.clear();
   }
 
   /** Takes over a change of the catalog that has been checked. */
@@ -742,8 +759,12 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void rollbackTo(int position) {
     checkOpen();
+    CatalogVersion before = writes.catalog();
     undo(position);
     snapshot.rollbackTo(position);
+    if (definitions != null && before != writes.catalog()) {
+      definitions.rolledBack();
+    }
     readers.clear();
     privateIndexes.close();
     participation.rollbackTo(position);
@@ -833,11 +854,15 @@ final class EngineTransaction implements Transaction, RowSource {
     if (serial != null) {
       serial.end();
     }
+
     if (keyLocks != null) {
       keyLocks.end();
     }
     if (keyShares != null) {
       keyShares.end();
+    }
+    if (definitions != null) {
+      definitions.end();
     }
     locks.release();
     traces.end();

@@ -88,11 +88,11 @@ final class Exclusions {
     return written;
   }
 
-  /** Checks all rows of a table against a new constraint. */
-  static void checkAll(
-      EngineTransaction transaction, TableDefinition table, IndexDefinition index) {
+  /** Checks some rows of a table against a new constraint. */
+  static void checkRows(
+      EngineTransaction transaction, TableDefinition table, IndexDefinition index, long[] rowIds) {
     Visible rows = new Visible(transaction.scope(), table);
-    new ExclusionCheck(transaction.scope().rows().reader(table), index).check(rows.all(), rows);
+    new ExclusionCheck(transaction.scope().rows().reader(table), index).check(rowIds, rows);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
@@ -105,7 +105,7 @@ final class Exclusions {
     List<IndexDefinition> indexes =
         transaction.writeSet().catalog().constraintIndexesOf(table.id());
     if (store != null && !indexes.isEmpty()) {
-      Latest rows = new Latest(store, table, own, state.published().timestamp());
+      Latest rows = new Latest(transaction, store, table, own, state.published().timestamp());
       for (IndexDefinition index : indexes) {
         new ExclusionCheck(transaction.reader(table), index).check(own.standingRowIds(), rows);
       }
@@ -154,7 +154,12 @@ final class Exclusions {
   }
 
   /** The rows that will stand once a transaction has committed. */
-  private record Latest(TableStore store, TableDefinition table, TableWriteSet own, long timestamp)
+  private record Latest(
+      EngineTransaction transaction,
+      TableStore store,
+      TableDefinition table,
+      TableWriteSet own,
+      long timestamp)
       implements ExclusionCheck.Rows {
     @Override
     public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
@@ -165,8 +170,7 @@ final class Exclusions {
     private long[] find(KeyProbe probe, ColumnVector[] key, int row) {
       LongStream.Builder found = LongStream.builder();
       KeyEncoder encoder = new KeyEncoder();
-      // Without an index the constraint is new, and any concurrent change is a conflict already.
-      if (store.keys().find(probe.columns) instanceof StoredIndex index) {
+      if (transaction.index(store, probe.columns) instanceof StoredIndex index) {
         index
             .index()
             .forEach(

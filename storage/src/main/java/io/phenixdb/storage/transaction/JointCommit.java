@@ -48,12 +48,12 @@ final class JointCommit {
 
   /** Commits, and returns the timestamp. */
   long run(CommitWait wait, Consumer<CatalogVersion> validation) {
-    participants.forEach(branch -> sequencer(branch).makeRoom(branch.local().writeSet()));
+    participants.forEach(branch -> sequencer(branch).prepare(branch.local(), wait));
     List<InFlight> flights;
     participants.forEach(branch -> sequencer(branch).lock().lock());
     try {
       validate(validation);
-      flights = log(wait);
+      flights = log();
     } finally {
       participants.forEach(branch -> sequencer(branch).lock().unlock());
     }
@@ -89,14 +89,14 @@ final class JointCommit {
     return branch.local().system().state().published().catalog();
   }
 
-  private List<InFlight> log(CommitWait wait) {
+  private List<InFlight> log() {
     boolean ownMoment =
         participants.stream().anyMatch(branch -> CommitTimes.areIn(branch.local().writeSet()));
     long timestamp = group.announce(participants, participants.getFirst().local().id(), ownMoment);
     List<Staged> staged = new ArrayList<>();
     try {
       participants.forEach(
-          branch -> staged.add(sequencer(branch).stage(branch.local(), timestamp, wait)));
+          branch -> staged.add(sequencer(branch).stage(branch.local(), timestamp)));
     } catch (RuntimeException | Error e) {
       staged.forEach(each -> each.room().release());
       participants.forEach(branch -> group.resolve(branch.shard(), timestamp));

@@ -183,7 +183,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public void adopt(CatalogChange change, long version) {
     CatalogVersion after = catalog().apply(change, version);
-    local.schemaLocks().lockTables(new ChangeFootprint(change, catalog(), after));
+    local.schemaLocks().lockTables(ChangeFootprint.withShards(change, catalog(), after).tables());
     local.adopt(change, after);
   }
 

@@ -43,6 +43,14 @@ record ReferenceValidation(
           checkNoChildren(reference, own);
         }
       }
+      if (writes
+          .hasCatalogChanges()) { // Its own new foreign keys cover rows that its snapshot lacks.
+        ForeignKeys.to(writes.catalog(), table).stream()
+            .filter(reference ->
+                !reference.child().equals(writes.base().table(reference.child().id()))
+                    && parties.contended(reference.child().id()))
+            .forEach(reference -> checkNoChildren(reference, own));
+      }
     }
   }
 

@@ -56,8 +56,8 @@ final class RowChecks {
     return columns;
   }
 
-  private static void check(
-      TableDefinition table, ColumnDefinition definition, ColumnVector column) {
+  /** Checks the values of one column. */
+  static void check(TableDefinition table, ColumnDefinition definition, ColumnVector column) {
     DataType type = definition.type();
     if (isPlainNumber(column, type.layout())) {
       return;

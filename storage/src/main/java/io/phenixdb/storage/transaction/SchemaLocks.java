@@ -7,6 +7,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * A transaction's locks of tables and catalog objects on one shard. Confined to its thread.
@@ -78,20 +79,24 @@ final class SchemaLocks {
    * Locks the tables of a change. All are locked before any is checked, so that one repetition is
    * enough.
    */
-  void lockTables(ChangeFootprint change) {
-    change
-        .tables()
-        .forEach((tableId, use) ->
-            transaction.locks().takeWhole(Claim.ofTable(tableId), use.mode(), true));
-    change
-        .tables()
-        .forEach((tableId, use) -> {
-          if (use.mode().blocksWriters()) {
-            relyOn(
-                use.readsRows() ? Claim.ofTable(tableId) : Claim.ofWriteRules(tableId),
-                LockStrength.EXCLUSIVE);
-          }
-        });
+  void lockTables(Map<Long, ChangeFootprint.TableUse> tables) {
+    tables.forEach(
+        (tableId, use) -> transaction.locks().takeWhole(Claim.ofTable(tableId), use.mode(), true));
+    tables.forEach((tableId, use) -> {
+      if (use.mode().blocksWriters()) {
+        relyOn(
+            use.readsRows() ? Claim.ofTable(tableId) : Claim.ofWriteRules(tableId),
+            LockStrength.EXCLUSIVE);
+      }
+    });
+  }
+
+  /** Locks a table against other schema changes, and checks that none has come before. */
+  void reserve(long tableId) {
+    transaction.locks().takeWhole(Claim.ofTable(tableId), LockMode.SHARE_UPDATE_EXCLUSIVE, true);
+    rules()
+        .requireCurrent(
+            Claim.ofWriteRules(tableId), LockStrength.SHARED, transaction.snapshotTimestamp());
   }
 
   /** Locks a catalog object or name. Only shard 0 has such locks. */

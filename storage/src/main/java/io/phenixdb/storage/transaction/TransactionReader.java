@@ -287,6 +287,15 @@ final class TransactionReader implements TableReader, LongPredicate {
     return encoder;
   }
 
+  /** Whether a visible row other than a given one has a key. */
+  boolean hasOther(KeyProbe probe, ColumnVector[] key, int row, long rowId) {
+    if (own() != null) {
+      return findAll(probe, key, row).length > 1;
+    }
+    return committedIndex(probe) instanceof KeyIndex index
+        && index.find(key, row, encoder, id -> id != rowId && test(id)) != 0;
+  }
+
   /** The rows of a table go with it, also for snapshots that are older. */
   private void requireNotDropped() {
     if (store == null && transaction.writeSet().base().table(table.id()) != null) {
@@ -302,7 +311,7 @@ final class TransactionReader implements TableReader, LongPredicate {
       requireNotDropped();
       return null;
     }
-    StoredIndex index = committed.keys().find(probe.columns);
+    StoredIndex index = transaction.index(committed, probe.columns);
     if (index == null) {
       // DDL of this transaction will create the index, or later DDL has dropped it.
       index = probe.temporary == null ? committed.keys().temporary(probe.columns) : probe.temporary;

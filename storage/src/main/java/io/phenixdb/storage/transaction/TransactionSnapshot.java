@@ -115,6 +115,19 @@ final class TransactionSnapshot {
     }
   }
 
+  /** Reads committed rows at a newer snapshot. The pin and the catalog stay as they are. */
+  void visit(long newer, Runnable work) {
+    long own = timestamp;
+    timestamp = newer;
+    stack().save();
+    try {
+      work.run();
+    } finally {
+      stack().restore();
+      timestamp = own;
+    }
+  }
+
   /** Takes a new snapshot if the last one was released. */
   void resume() {
     if (pin.isSuspended()) {

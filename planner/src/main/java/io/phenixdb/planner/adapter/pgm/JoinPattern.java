@@ -123,7 +123,7 @@ record JoinPattern(
         if (edge.tableId() != path.table().id()
             || edge.sourceColumns().size() != 1
             || edge.destinationColumns().size() != 1
-            || !Set.of(edge.sourceColumns().getFirst(), edge.destinationColumns().getFirst())
+            || !List.of(edge.sourceColumns().getFirst(), edge.destinationColumns().getFirst())
                 .containsAll(used)) {
           continue;
         }

@@ -81,8 +81,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans ALTER TABLE. Actions take effect in their order; all changes are made together.
  *
- * <p>A new condition on existing rows is verified by an UPDATE of the rows that it concerns, which
- * runs after the change in the same transaction and raises what any update would.
+ * <p>Storage validates keys and NOT NULL. Any other new condition on existing rows is verified by
+ * an UPDATE of the rows that it concerns, which runs after the change in the same transaction and
+ * raises what any update would.
  */
 public final class AlterTablePlanner {
   private final DdlScope scope;
@@ -386,7 +387,7 @@ public final class AlterTablePlanner {
         || column.defaultSql() != null
         || domain != null) {
       alteration.fill(add, name, "DEFAULT", null);
-    } else if (!draft.columns.getLast().nullable() || checked) {
+    } else if (checked) {
       alteration.fill(add, name, name, null);
     }
   }
@@ -418,8 +419,6 @@ public final class AlterTablePlanner {
             SqlState.INVALID_OBJECT_DEFINITION,
             "column \"" + column.name() + "\" is part of the primary key or an identity");
       }
-    } else if (column.nullable()) {
-      alteration.touch(set, List.of(ordinal), null);
     }
     draft.columns.set(ordinal, ColumnChanges.nullable(column, !set.notNull()));
   }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -56,6 +57,9 @@ public final class Alteration {
 
   /** Whether the collation of a column has changed. */
   boolean recollated;
+
+  /** Whether a generated column gets other values under the same id. */
+  boolean regenerated;
 
   /** The catalog of the statement with the texts that have followed its actions so far. */
   private Catalog followed;
@@ -193,7 +197,7 @@ public final class Alteration {
       behind.addAll(after);
       behind.addAll(last);
       behind.addAll(comments(true));
-      return new Command.ChangeAndFill(changes, List.of(filling()), behind);
+      return new Command.ChangeAndFill(changes, List.of(filling()), behind, Map.of(), online());
     }
     TableDefinition changed = draft.definition();
     // A foreign key is added after its sort keys are filled, so that NOT VALID checks no row.
@@ -227,7 +231,11 @@ public final class Alteration {
           "write two statements");
     }
     return new Command.ChangeAndFill(
-        changes, List.of(filling()), last, filled == constants.size() ? constants : Map.of());
+        changes,
+        List.of(filling()),
+        last,
+        filled == constants.size() ? constants : Map.of(),
+        online());
   }
 
   /**
@@ -271,7 +279,20 @@ public final class Alteration {
   }
 
   private String filling() {
-    String update = "UPDATE " + ObjectText.name(draft.name) + " SET " + assignments;
-    return where == null ? update : update + " WHERE " + where;
+    return where == null ? update() : update() + " WHERE " + where;
+  }
+
+  /** A period is checked only in rows that are written. */
+  private List<String> online() {
+    boolean writesRows =
+        recollated
+            || regenerated
+            || !Objects.equals(table.validTime(), draft.validTime)
+            || !Objects.equals(table.versioning(), draft.versioning);
+    return writesRows ? List.of() : List.of(Command.ChangeAndFill.onlineUpdate(update(), where));
+  }
+
+  private String update() {
+    return "UPDATE " + ObjectText.name(draft.name) + " SET " + assignments;
   }
 }

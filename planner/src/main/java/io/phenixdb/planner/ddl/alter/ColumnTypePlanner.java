@@ -252,6 +252,17 @@ final class ColumnTypePlanner {
         if (!type.equals(kept.type()) && !ColumnChanges.widens(type, kept.type())) {
           refuseGenerating(draft, set, column);
         }
+        int ordinal = draft.columns.indexOf(kept);
+        if (scope.catalog().vectorIndexesOf(draft.id).stream()
+            .anyMatch(index -> index.column() == ordinal)) {
+          alteration.regenerated = true; // That index learns of new row versions only.
+        } else {
+          alteration.converted.addDerived(ordinal);
+          draft.columns.set(
+              ordinal,
+              ColumnChanges.numbered(
+                  kept, Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
+        }
       }
     }
   }

@@ -55,12 +55,7 @@ final class ConstraintAlterations {
               constraint, CatalogNames.columns(draft.definition(), constraint.columns()), null);
         }
       }
-      case EXCLUDE -> {}
-      case FOREIGN_KEY -> {
-        if (!notValid) {
-          alteration.touch(constraint, draft.foreignKeys.getLast().columns(), null);
-        }
-      }
+      case EXCLUDE, FOREIGN_KEY -> {}
       case CHECK -> {
         if (notValid) {
           draft.checks.add(draft.checks.removeLast().withNotValid(true));

@@ -10,9 +10,11 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Columns whose values are computed anew for another type. Steps: (1) a new column takes the place
@@ -26,6 +28,9 @@ final class ConvertedColumns {
   private final DdlScope scope;
   private final TableDefinition table;
   private final Map<Integer, ColumnDefinition> columns = new LinkedHashMap<>();
+
+  /** The ordinals of the hidden columns that are generated from those. */
+  private final Set<Integer> derived = new HashSet<>();
 
   ConvertedColumns(DdlScope scope, TableDefinition table) {
     this.scope = scope;
@@ -42,13 +47,18 @@ final class ConvertedColumns {
     return old(old.name());
   }
 
+  /** Notes a hidden column that is replaced too. */
+  void addDerived(int ordinal) {
+    derived.add(ordinal);
+  }
+
   /** What the column with the old values is called meanwhile. */
   static String old(String column) {
     return OLD + column;
   }
 
   private boolean concerns(Collection<Integer> ordinals) {
-    return ordinals.stream().anyMatch(columns::containsKey);
+    return ordinals.stream().anyMatch(each -> columns.containsKey(each) || derived.contains(each));
   }
 
   private List<IndexDefinition> indexes() {

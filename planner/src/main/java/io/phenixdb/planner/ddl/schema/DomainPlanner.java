@@ -214,6 +214,6 @@ public final class DomainPlanner {
     }
     return updates.isEmpty()
         ? changed(title, domain)
-        : new Command.ChangeAndFill(List.of(new CatalogChange.PutType(domain)), updates);
+        : Command.ChangeAndFill.online(List.of(new CatalogChange.PutType(domain)), updates);
   }
 }

@@ -144,7 +144,7 @@ public final class IndexPlanner {
       return new Command.ChangeCatalog(statement.title(), changes, notice);
     }
     new GenerationPlanner(scope).check(statement, draft.definition());
-    return new Command.ChangeAndFill(changes, List.of(filling(table, added)));
+    return Command.ChangeAndFill.online(changes, List.of(filling(table, added)));
   }
 
   /** The index of a partition is a partial one of its table. */

@@ -1,0 +1,53 @@
+package io.phenixdb.storage.effects;
+
+import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.codec.ByteReader;
+import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.codec.ColumnCodec;
+import io.phenixdb.storage.type.DataType;
+import java.lang.foreign.MemorySegment;
+
+/**
+ * The values of a new column in row versions that are older than the column. Immutable.
+ *
+ * @param schema as in {@link TableEffects}
+ * @param encoded a list of row ids and a column, as docs/formats/commit-log.md describes them
+ */
+public record ColumnPatch(long tableId, int columnId, String schema, MemorySegment encoded) {
+
+  /** The values of the rows with some ids, which must ascend. */
+  public static ColumnPatch of(
+      TableDefinition table, int columnId, long[] rowIds, ColumnVector values) {
+    ByteWriter out = new ByteWriter(0);
+    EffectsCodec.writeRuns(rowIds, out);
+    ColumnCodec.write(values, out);
+    String schema = table.name().schema();
+    return new ColumnPatch(
+        table.id(),
+        columnId,
+        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema,
+        MemorySegment.ofArray(out.toByteArray()));
+  }
+
+  /** The same patch with its bytes in another place. */
+  public ColumnPatch at(MemorySegment copy) {
+    return new ColumnPatch(tableId, columnId, schema, copy);
+  }
+
+  /** Decodes the row ids. */
+  public long[] rowIds() {
+    return EffectsCodec.readRuns(reader());
+  }
+
+  /** Decodes the values. */
+  public ColumnVector values(DataType type) {
+    ByteReader in = reader();
+    return ColumnCodec.read(type, EffectsCodec.readRuns(in).length, in);
+  }
+
+  private ByteReader reader() {
+    return new ByteReader(encoded.asByteBuffer(), "a column patch");
+  }
+}

@@ -1,0 +1,70 @@
+package io.phenixdb.storage.engine;
+
+import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * The catalog changes of one statement, with their work on existing rows. That work runs while
+ * other transactions write; the tables are locked only for the rows that came last. Confined to the
+ * transaction's thread.
+ *
+ * <p>The transaction must not use the tables that it alters between {@link #add} and {@link
+ * #complete}. After a failure, it must be rolled back to before the first of them.
+ */
+public interface SchemaChange {
+  /** Follows the work on rows. */
+  @FunctionalInterface
+  interface Watcher {
+    /** Nobody watches. */
+    Watcher NONE = (_, _) -> {};
+
+    /** Called after each batch of rows. It cancels the change by throwing. */
+    void progress(long rows, long total);
+  }
+
+  /** Computes or checks rows of a table. */
+  @FunctionalInterface
+  interface RowPass {
+    /**
+     * Processes the rows that the transaction sees, from a row id on.
+     *
+     * @param results takes row ids, and the new values of all columns
+     */
+    void run(long firstRowId, BiConsumer<long[], Batch> results);
+  }
+
+  /** Changes the transaction's catalog. */
+  void add(CatalogChange change);
+
+  /**
+   * Whether {@link #forEachRow} can fill some new columns of a table, or just check its rows if
+   * there are none.
+   */
+  default boolean supportsPass(TableDefinition table, List<ColumnDefinition> filled) {
+    return false;
+  }
+
+  /**
+   * Has a pass process all rows of a table by the end of {@link #complete}. Of its results only
+   * some new columns are stored.
+   */
+  default void forEachRow(TableDefinition table, List<ColumnDefinition> filled, RowPass pass) {
+    throw new UnsupportedOperationException("rows of " + table.name());
+  }
+
+  /** Ends one action of a statement. The next ones share its lock where they can. */
+  default void endAction() {}
+
+  /** Takes the locks of all changes so far, for work that cannot run beside writers. */
+  default void lock() {}
+
+  /**
+   * Builds the indexes, validates the constraints and takes the locks of all changes so far. More
+   * may follow.
+   */
+  default void complete() {}
+}

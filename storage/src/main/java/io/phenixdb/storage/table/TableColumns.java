@@ -1,0 +1,169 @@
+package io.phenixdb.storage.table;
+
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.effects.ColumnPatch;
+import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.segment.Segment;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The values of a table that its current definition does not account for. Thread-safe.
+ *
+ * <ul>
+ *   <li>Patches give older rows their values in a new column. They are attached to blocks until
+ *       those are written to new segments. A checkpoint does that for all of them, because it
+ *       releases their log records.
+ *   <li>New segments must keep the columns that an open transaction is filling, and the dropped
+ *       ones that older snapshots still read.
+ * </ul>
+ */
+public final class TableColumns {
+  private static final Logger LOGGER = LoggerFactory.getLogger(TableColumns.class);
+  private static final long MAX_HEAP_BYTES = 4 << 20;
+
+  private final TableStore store;
+  private final Map<Integer, Kept> kept = new TreeMap<>();
+  private final List<StoredPatch> inHeap = new ArrayList<>(0);
+  private long heapBytes;
+  private volatile boolean everPatched;
+
+  /**
+   * The patches that the segments which are being written may lack; null while none are written.
+   */
+  private @Nullable List<StoredPatch> sinceRewrite;
+
+  /** A column that the snapshots before a timestamp may read. */
+  private record Kept(ColumnDefinition column, long until) {}
+
+  TableColumns(TableStore store) {
+    this.store = store;
+  }
+
+  /** Keeps a column that is about to get patches, until it is dropped or {@link #abandon}ed. */
+  public synchronized void keep(ColumnDefinition column) {
+    kept.put(column.id(), new Kept(column, Long.MAX_VALUE));
+  }
+
+  /** Gives up a column that was never committed. */
+  public synchronized void abandon(int columnId) {
+    kept.remove(columnId);
+  }
+
+  /** Keeps the columns that a commit drops for the snapshots before it. */
+  public synchronized void altered(TableDefinition before, TableDefinition after, long timestamp) {
+    for (ColumnDefinition column : before.columns()) {
+      if (after.ordinalOf(column.id()) < 0) {
+        kept.put(column.id(), new Kept(column, timestamp));
+      }
+    }
+  }
+
+  /** A definition with all columns that new segments must have. */
+  public synchronized TableDefinition toWrite(TableDefinition table) {
+    kept.values().removeIf(each -> each.until <= store.oldestSnapshot());
+    Stream<ColumnDefinition> others =
+        kept.values().stream().map(Kept::column).filter(column -> table.ordinalOf(column.id()) < 0);
+    return table.withColumns(Stream.concat(table.columns().stream(), others).toList());
+  }
+
+  /** Applies a patch. Rows that are gone are skipped. Writer only. */
+  public synchronized void add(ColumnPatch content) {
+    StoredPatch patch = new StoredPatch(content);
+    attach(patch, store.contents());
+    everPatched = true;
+    if (sinceRewrite != null) {
+      sinceRewrite.add(patch);
+    }
+    if (store.keys().files() instanceof ScratchFiles files) {
+      inHeap.add(patch);
+      heapBytes += content.encoded().byteSize();
+      if (heapBytes > MAX_HEAP_BYTES) {
+        spill(files);
+      }
+    }
+  }
+
+  private static void attach(StoredPatch patch, TableContents contents) {
+    RowBlock last = null;
+    for (long rowId : patch.content().rowIds()) {
+      if (contents.page(rowId) instanceof RowPage page
+          && page.block(rowId) instanceof PatchedBlock block
+          && !block.equals(last)) {
+        block.addPatch(patch);
+        last = block;
+      }
+    }
+  }
+
+  private void spill(ScratchFiles files) {
+    try {
+      MemorySegment file =
+          files.write(out -> {
+            for (StoredPatch patch : inHeap) {
+              out.putAll(patch.content().encoded());
+            }
+          });
+      long offset = 0;
+      for (StoredPatch patch : inHeap) {
+        long bytes = patch.content().encoded().byteSize();
+        patch.moveTo(file.asSlice(offset, bytes));
+        offset += bytes;
+      }
+    } catch (IOException e) {
+      LOGGER.warn("new values of table {} stay in memory: {}", store.tableId(), e.getMessage());
+    }
+    inHeap.clear();
+    heapBytes = 0;
+  }
+
+  /** Must be called before rows are read for new segments, and before {@link #toWrite}. */
+  public synchronized void beginRewrite() {
+    sinceRewrite = new ArrayList<>(0);
+  }
+
+  /** Attaches the patches that came during a rewrite to its segments. Writer only. */
+  synchronized void endRewrite(List<Segment> added, TableContents after) {
+    for (StoredPatch patch : Objects.requireNonNullElse(sinceRewrite, List.<StoredPatch>of())) {
+      if (added.stream()
+          .anyMatch(segment ->
+              patch.overlaps(segment.firstRowId(), segment.lastRowId(segment.blockCount() - 1)))) {
+        attach(patch, after);
+      }
+    }
+    sinceRewrite = null;
+  }
+
+  /** The number of rows in blocks with patches. */
+  public long patchedRows() {
+    return !everPatched ? 0 : patchedBlocks().mapToLong(RowBlock::rows).sum();
+  }
+
+  /** Drops the patches that nobody needs, and returns the segments that have others. */
+  public synchronized List<Segment> beginCheckpoint(TableDefinition table) {
+    TableDefinition written = toWrite(table);
+    patchedBlocks().forEach(block -> block.retainPatches(written));
+    inHeap.clear();
+    heapBytes = 0;
+    return store.contents().segments().stream()
+        .filter(SegmentPlace::isPatched)
+        .map(SegmentPlace::segment)
+        .toList();
+  }
+
+  private Stream<PatchedBlock> patchedBlocks() {
+    return ScanUnit.all(store.contents()).stream()
+        .map(unit -> (PatchedBlock) unit.block())
+        .filter(PatchedBlock::isPatched);
+  }
+}
