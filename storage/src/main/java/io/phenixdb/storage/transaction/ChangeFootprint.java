@@ -129,8 +129,10 @@ final class ChangeFootprint {
           access(revoke.grant().object(), revoke.grant().grantee());
       case CatalogChange.SetOwner set -> access(set.owner().object(), set.owner().owner());
       case CatalogChange.SetRowSecurity set -> part("row security", set.security().tableId(), "");
-      case CatalogChange.PutPolicy put ->
-          part("policy", put.policy().tableId(), put.policy().name());
+      case CatalogChange.PutPolicy(var policy) -> {
+        part("policy", policy.tableId(), policy.name());
+        policy.roles().forEach(role -> readName("role", role));
+      }
       case CatalogChange.DropPolicy drop -> part("policy", drop.tableId(), drop.name());
       case CatalogChange.PutTierPolicy put ->
           part("tier policy", put.policy().tableId(), put.policy().name());
