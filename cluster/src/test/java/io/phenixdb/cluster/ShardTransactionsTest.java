@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sessions on different nodes of a cluster with shards behave as on one database. */
@@ -92,6 +93,67 @@ class ShardTransactionsTest extends ShardedClusterFixture {
       assertEquals(
           Set.of("", SqlState.DEADLOCK_DETECTED.code()),
           Set.of(state(right, first), waiting.join()));
+    }
+  }
+
+  private void awaitBlocked(Session waiter, Session holder) {
+    String sql =
+        "SELECT COUNT(*) WHERE " + holder.id() + " = ANY (pg_blocking_pids(" + waiter.id() + "))";
+    while (cluster.read(0, sql) == 0) {
+      Thread.onSpinWait();
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void aDeadlockOfAnAdvisoryLockAndARowIsDetected() {
+    cluster.createAccounts("advised");
+    String update = deposit("advised", 2);
+    String lock = "DO 'BEGIN PERFORM pg_advisory_xact_lock(5); END'";
+    try (Session left = inThread(() -> cluster.connect(nodes.leader(), "BEGIN", update)).join();
+        Session right = cluster.connect(nodes.leader(), "BEGIN", lock)) {
+      CompletableFuture<String> waiting = inThread(() -> state(left, lock));
+      awaitBlocked(left, right);
+      assertEquals(SqlState.DEADLOCK_DETECTED.code(), state(right, update));
+      assertEquals("", waiting.join());
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void aSavepointReleasesLocksOnOtherNodes() {
+    cluster.createAccounts("saved");
+    String update = deposit("saved", 2);
+    try (Session holder = cluster.connect(cluster.leadingNone(2), "BEGIN", "SAVEPOINT s", update);
+        Session waiter = cluster.connect(1)) {
+      CompletableFuture<String> waiting = inThread(() -> state(waiter, update));
+      awaitBlocked(waiter, holder);
+      run(holder, "ROLLBACK TO s");
+      assertEquals("", waiting.join());
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void aFunctionTakesItsOwnSnapshotsOnOtherNodes() {
+    cluster.createAccounts("counter");
+    cluster.createAccounts("other");
+    String update = deposit("counter", 2);
+    nodes.write(
+        "CREATE FUNCTION fresh() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN "
+            + update
+            + "; RETURN (SELECT sum(balance) FROM other); END'");
+    nodes.write(
+        "CREATE FUNCTION gain(x bigint) RETURNS bigint STABLE LANGUAGE plpgsql AS 'BEGIN RETURN x - (SELECT sum(balance) FROM other); END'");
+    try (Session holder =
+            cluster.connect(0, "BEGIN", update, deposit("other", 1), deposit("other", 2));
+        Session caller =
+            cluster.connect(cluster.leadingNone(2), "BEGIN ISOLATION LEVEL READ COMMITTED")) {
+      CompletableFuture<Long> gain = inThread(() -> run(caller, "SELECT gain(fresh())"));
+      awaitBlocked(caller, holder);
+      run(holder, "COMMIT");
+      assertEquals(2, gain.join());
+      run(caller, "COMMIT");
     }
   }
 

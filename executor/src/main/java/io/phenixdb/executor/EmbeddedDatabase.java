@@ -167,6 +167,7 @@ public final class EmbeddedDatabase implements Database {
             : options.storage().shared() == null
                 ? new SessionRegistry(countFailure)
                 : SessionRegistry.ofNode(countFailure);
+    registry.locks().connectTo(engine);
     if (options.storage().shared() != null) {
       registry.channels().connectTo(engine);
       registry.snapshots().connectTo(engine);

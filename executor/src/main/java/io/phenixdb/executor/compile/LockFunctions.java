@@ -2,9 +2,9 @@ package io.phenixdb.executor.compile;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.lock.AdvisoryLocks;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.planner.builtin.LockFunction;
+import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
@@ -38,7 +38,7 @@ final class LockFunctions {
     return args ->
         (row, out) -> {
           forTaking(args)
-              .take(key(args, row), shared, ofTransaction, args.context()::checkCancelled);
+              .take(request(args, row, shared), ofTransaction, args.context()::checkCancelled);
           out.appendString("");
         };
   }
@@ -47,12 +47,12 @@ final class LockFunctions {
     return args ->
         (row, out) ->
             out.appendLong(
-                forTaking(args).take(key(args, row), shared, ofTransaction, null) ? 1 : 0);
+                forTaking(args).take(request(args, row, shared), ofTransaction, null) ? 1 : 0);
   }
 
   private static RowFunction.Factory release(boolean shared) {
     return args ->
-        (row, out) -> out.appendLong(locks(args).release(key(args, row), shared) ? 1 : 0);
+        (row, out) -> out.appendLong(locks(args).release(request(args, row, shared)) ? 1 : 0);
   }
 
   /** A lock can block writers, so it takes more than the right to read. */
@@ -65,10 +65,10 @@ final class LockFunctions {
     return args.context().sessions().locks();
   }
 
-  private static AdvisoryLocks.Key key(Arguments args, int row) {
+  private static AdvisoryLocks.Request request(Arguments args, int row, boolean shared) {
     long first = args.longAt(0, row);
     if (args.count() == 1) {
-      return new AdvisoryLocks.Key(first, false);
+      return new AdvisoryLocks.Request(first, false, shared);
     }
     long second = args.longAt(1, row);
     if (first != (int) first || second != (int) second) {
@@ -76,7 +76,7 @@ final class LockFunctions {
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
           "the two numbers of an advisory lock are integers of 32 bits");
     }
-    return new AdvisoryLocks.Key(
-        first << Integer.SIZE | Integer.toUnsignedLong((int) second), true);
+    return new AdvisoryLocks.Request(
+        first << Integer.SIZE | Integer.toUnsignedLong((int) second), true, shared);
   }
 }

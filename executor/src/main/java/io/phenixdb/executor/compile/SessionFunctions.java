@@ -89,6 +89,15 @@ final class SessionFunctions {
           args ->
               (row, out) ->
                   out.appendLong(args.context().sessions().end(args.longAt(0, row)) ? 1 : 0);
+      case PG_BLOCKING_PIDS ->
+          args ->
+              (row, out) -> {
+                args.context()
+                    .sessions()
+                    .blockersOf(args.longAt(0, row))
+                    .forEach(out.elements()::appendLong);
+                out.endArray();
+              };
       case PG_EXPORT_SNAPSHOT ->
           args -> (row, out) -> out.appendString(args.context().exportSnapshot());
       case PG_NOTIFY ->

@@ -74,6 +74,7 @@ public final class EmbeddedSession implements TransactionalSession {
   private @Nullable Consumer<Notice> noticeListener;
   private final RoutineCache routines;
   private final SessionLocks locks;
+  private final SessionLockWaits lockWaits;
   private final DeferredTriggers deferredTriggers;
 
   private volatile Consumer<String> endListener = _ -> {};
@@ -100,9 +101,12 @@ public final class EmbeddedSession implements TransactionalSession {
     this.channels = new SessionSubscriptions(services.registry().channels(), machine.effects(), id);
     this.temporaryTables = new TemporaryTables(services, id);
     this.transactions = new TransactionScope(services, id, this::beforeCommit, machine);
+    this.lockWaits = new SessionLockWaits(id, settings, services);
     this.locks =
         new SessionLocks(
-            services.registry().locks(), id, transactions::onEnd, settings::lockTimeoutMillis);
+            () -> services.engine().advisoryLocks(id),
+            release -> transactions.onEnd(() -> transactions.kept().release(release)),
+            lockWaits::ofRunning);
     locks.refuseWhile(services.engine()::defersToLeader);
     locks.confirmBy(leader::confirmState);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
@@ -204,6 +208,10 @@ public final class EmbeddedSession implements TransactionalSession {
   RoutineRunner newRoutines(RunningStatement statement) {
     return new RoutineRunner(
         new SessionRoutineHost(this, services, transactions, preparer, statement), routines);
+  }
+
+  SessionLockWaits lockWaits() {
+    return lockWaits;
   }
 
   SessionLocks locks() {

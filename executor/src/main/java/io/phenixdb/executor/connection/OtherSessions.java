@@ -8,6 +8,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.text.SecretMasking;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -108,6 +109,18 @@ final class OtherSessions implements SessionControl {
               + " is another user's: a superuser may cancel and end it, or that user");
     }
     return other;
+  }
+
+  @Override
+  public List<Long> blockersOf(long sessionId) {
+    SessionRegistry home =
+        registry.ofDatabases().values().stream()
+            .filter(each -> each.session(sessionId) != null)
+            .findAny()
+            .orElse(registry);
+    return !isNarrowed() && home.locks().waits().get(sessionId) instanceof LockInfo wait
+        ? wait.blockers()
+        : List.of();
   }
 
   @Override

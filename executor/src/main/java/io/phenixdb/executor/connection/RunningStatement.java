@@ -151,12 +151,7 @@ final class RunningStatement {
     unit = next.get();
     unit.transaction()
         .setCaller(
-            Caller.current(),
-            new StatementLockWait(
-                activity.cancellation(),
-                services.writerTurns().begin(false),
-                owner.settings().lockTimeoutMillis()),
-            true);
+            Caller.current(), owner.lockWaits().ofRunning(activity.cancellation()::check), true);
   }
 
   private void fireDeferred() {

@@ -129,11 +129,21 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public Runnable savepoint() {
-    return beforeAttempt();
+    Runnable undo = mark();
+    int locks = transaction().markLocks();
+    return () -> {
+      undo.run();
+      transaction().releaseLocks(locks);
+    };
   }
 
   @Override
   public Runnable beforeAttempt() {
+    Runnable undo = mark();
+    return () -> transactions.kept().during(undo);
+  }
+
+  private Runnable mark() {
     Transaction transaction = transaction();
     int position = transaction.position();
     transactions.markInStatement(position);

@@ -287,7 +287,7 @@ final class StatementExecutor {
       unit.transaction()
           .setCaller(
               Caller.current(),
-              new StatementLockWait(cancellation, turn, session.settings().lockTimeoutMillis()),
+              session.lockWaits().ofWriter(cancellation, turn),
               transactions.eachCommits());
       if (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan)) {
         lockAhead(plan, unit);

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -10,27 +9,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * How a statement waits for a row that another transaction has locked: until it is cancelled, its
- * time is over, or {@code lock_timeout} has passed. Others write meanwhile. Confined to the
- * session.
+ * How a statement waits for a lock: until it is cancelled, its time is over, or {@code
+ * lock_timeout} has passed. Others write meanwhile. Confined to the session.
  */
 final class StatementLockWait implements LockWait, LockWait.Timed {
   private static final long POLL_MILLIS = 20;
 
-  private final Cancellation cancellation;
+  private final Runnable checkCancelled;
   private final WriterTurns.Turn turn;
-  private final long lockTimeoutMillis;
+  private final SessionLockWaits session;
 
   /**
    * A wait.
    *
    * @param turn given back while the statement waits
-   * @param lockTimeoutMillis 0 for no limit
    */
-  StatementLockWait(Cancellation cancellation, WriterTurns.Turn turn, long lockTimeoutMillis) {
-    this.cancellation = cancellation;
+  StatementLockWait(Runnable checkCancelled, WriterTurns.Turn turn, SessionLockWaits session) {
+    this.checkCancelled = checkCancelled;
     this.turn = turn;
-    this.lockTimeoutMillis = lockTimeoutMillis;
+    this.session = session;
   }
 
   @Override
@@ -40,20 +37,16 @@ final class StatementLockWait implements LockWait, LockWait.Timed {
 
   @Override
   public boolean hasTimeout() {
-    return lockTimeoutMillis > 0;
+    return session.timeoutMillis() > 0;
   }
 
   private void sleepUntil(CompletableFuture<Void> granted) {
     long start = System.nanoTime();
     while (true) {
-      cancellation.check();
+      checkCancelled.run();
       long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-      if (lockTimeoutMillis > 0 && waitedMillis >= lockTimeoutMillis) {
-        throw new DatabaseException(
-            SqlState.LOCK_NOT_AVAILABLE,
-            "another transaction has locked a row for longer than lock_timeout ("
-                + lockTimeoutMillis
-                + " ms)");
+      if (session.timeoutMillis() > 0 && waitedMillis >= session.timeoutMillis()) {
+        throw session.timedOut();
       }
       try {
         granted.get(pollMillis(waitedMillis), TimeUnit.MILLISECONDS);
@@ -71,8 +64,8 @@ final class StatementLockWait implements LockWait, LockWait.Timed {
   }
 
   private long pollMillis(long waitedMillis) {
-    return lockTimeoutMillis == 0
+    return session.timeoutMillis() == 0
         ? POLL_MILLIS
-        : Math.clamp(lockTimeoutMillis - waitedMillis, 1, POLL_MILLIS);
+        : Math.clamp(session.timeoutMillis() - waitedMillis, 1, POLL_MILLIS);
   }
 }

@@ -132,8 +132,8 @@ final class StatementUnit {
     if (transaction == null) {
       scope.ended(false);
     } else if (own && writes && lostRace) {
-      scope.keep(transaction);
-      scope.ended(false);
+      scope.kept().keep(transaction);
+      scope.kept().during(() -> scope.ended(false));
     } else if (own) {
       transaction.rollback();
       scope.ended(false);
@@ -141,8 +141,10 @@ final class StatementUnit {
       if (writes) {
         transaction.rollbackTo(position);
       }
-      // Other statements may have run while the rows of a query were being fetched.
-      if (writes || scope.isLatest(call)) {
+      if (writes && lostRace) {
+        scope.kept().during(() -> scope.undoEffects(effects));
+      } else if (writes || scope.isLatest(call)) {
+        // Other statements may have run while the rows of a query were being fetched.
         scope.undoEffects(effects);
       }
     }

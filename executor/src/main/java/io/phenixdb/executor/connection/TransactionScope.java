@@ -14,7 +14,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +42,7 @@ final class TransactionScope {
   /** Counts statements and savepoint calls, to tell whether a statement is the latest. */
   private long calls;
 
-  /** The transaction of a single statement that is about to run again, with its locks. */
-  private @Nullable Transaction kept;
+  private final KeptLocks kept = new KeptLocks();
 
   /** The positions at which the running statement and its blocks that handle errors began. */
   private final List<Integer> statementMarks = new ArrayList<>();
@@ -80,6 +78,7 @@ final class TransactionScope {
     this.clock = services.clock();
     this.starter = new TransactionStarter(engine, sessionId, this::open);
     this.lastStep = lastStep;
+    machine.undoStorageBy(this::undo);
   }
 
   TransactionStarter starter() {
@@ -185,11 +184,10 @@ final class TransactionScope {
   }
 
   private Transaction beginOwn(boolean writes) {
-    Transaction again = kept;
+    Transaction again = kept.take();
     if (again == null) {
       return starter.begin(isolation, !writes);
     }
-    kept = null;
     again.startAgain();
     return again;
   }
@@ -242,18 +240,13 @@ final class TransactionScope {
     }
   }
 
-  /** Keeps the transaction of a single statement, and its locks, for the statement's next run. */
-  void keep(Transaction own) {
-    kept = own;
+  KeptLocks kept() {
+    return kept;
   }
 
   /** Ends what was kept for another run. */
   void forgetKept() {
-    Transaction own = kept;
-    if (own != null) {
-      kept = null;
-      own.rollback();
-    }
+    kept.releaseAll();
   }
 
   /**
@@ -564,18 +557,26 @@ final class TransactionScope {
     }
     steps++;
     calls++;
-    machine.savepoint(name, transaction.position());
+    machine.savepoint(name, transaction.position(), transaction.markLocks());
   }
 
   /** Undoes what happened since the savepoint, which stays; later ones are forgotten. */
   void rollbackTo(String name) {
     calls++;
-    machine.rollbackTo(name, position -> Objects.requireNonNull(open).rollbackTo(position));
+    machine.rollbackTo(name);
+  }
+
+  private void undo(int position, int locks) {
+    if (open instanceof Transaction transaction) {
+      transaction.rollbackTo(position);
+      transaction.releaseLocks(locks);
+    }
   }
 
   /** Ends all that is open. */
   void close() {
     rollback();
+    kept.releaseAll();
     results.endSession();
     machine.cursors().closeAll();
   }

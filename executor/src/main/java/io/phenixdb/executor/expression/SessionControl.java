@@ -48,6 +48,11 @@ public interface SessionControl {
   /** The advisory locks of the session. */
   SessionLocks locks();
 
+  /** The sessions that keep one from getting a lock. */
+  default List<Long> blockersOf(long sessionId) {
+    return List.of();
+  }
+
   /** The channels as the session uses them. */
   SessionChannels channels();
 

@@ -65,8 +65,8 @@ final class LeaderTransaction {
       case StatementTag.BEGIN -> machine.begin();
       case StatementTag.COMMIT -> machine.end(true);
       case StatementTag.ROLLBACK -> machine.end(false);
-      case StatementTag.SAVEPOINT -> machine.savepoint(name.get(), 0);
-      case StatementTag.ROLLBACK_TO -> machine.rollbackTo(name.get(), _ -> {});
+      case StatementTag.SAVEPOINT -> machine.savepoint(name.get(), 0, 0);
+      case StatementTag.ROLLBACK_TO -> machine.rollbackTo(name.get());
       case StatementTag.RELEASE -> machine.release(name.get());
       case StatementTag.DISCARD -> {
         if (name.get().equals("all")) {

@@ -1,23 +1,27 @@
 package io.phenixdb.executor.lock;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.engine.AdvisoryLocks;
+import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The advisory locks of one session. Confined to the session. */
 public final class SessionLocks {
-  private final AdvisoryLocks locks;
-  private final long sessionId;
+  private final Supplier<AdvisoryLocks> holders;
   private final Consumer<Runnable> atTransactionEnd;
-  private final LongSupplier timeoutMillis;
+  private final Function<Runnable, LockWait> waits;
+  private @Nullable AdvisoryLocks locks;
   private BooleanSupplier elsewhere = () -> false;
   private Runnable leaderCheck = () -> {};
   private final AtomicInteger holds = new AtomicInteger();
@@ -25,21 +29,21 @@ public final class SessionLocks {
   /** How often the session holds each lock, beside the holds of its transaction. */
   private final Map<AdvisoryLocks.Request, Integer> held = new HashMap<>();
 
+  /** The same with the holds of its transaction. */
+  private final Map<AdvisoryLocks.Request, Integer> all = new HashMap<>();
+
   /**
    * No locks yet.
    *
    * @param atTransactionEnd takes what is to be done when the transaction ends
-   * @param timeoutMillis the longest wait, 0 for any
    */
   public SessionLocks(
-      AdvisoryLocks locks,
-      long sessionId,
+      Supplier<AdvisoryLocks> holders,
       Consumer<Runnable> atTransactionEnd,
-      LongSupplier timeoutMillis) {
-    this.locks = locks;
-    this.sessionId = sessionId;
+      Function<Runnable, LockWait> waits) {
+    this.holders = holders;
     this.atTransactionEnd = atTransactionEnd;
-    this.timeoutMillis = timeoutMillis;
+    this.waits = waits;
   }
 
   /** Refuses locks while another node keeps those that writers rely on. */
@@ -60,33 +64,24 @@ public final class SessionLocks {
    * @throws DatabaseException 55P03 when the wait is longer than lock_timeout
    */
   public boolean take(
-      AdvisoryLocks.Key key, boolean shared, boolean ofTransaction, @Nullable Runnable check) {
+      AdvisoryLocks.Request request, boolean ofTransaction, @Nullable Runnable check) {
     leaderCheck.run();
     if (elsewhere.getAsBoolean()) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
           "advisory locks are kept by the leader; connect to the one that sys.nodes names, or start the nodes with --forward-writes");
     }
-    AdvisoryLocks.Request request = new AdvisoryLocks.Request(sessionId, key, shared);
-    if (check != null) {
-      long limit = timeoutMillis.getAsLong();
-      long start = System.nanoTime();
-      locks.take(
-          request,
-          () -> {
-            check.run();
-            if (limit > 0 && System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(limit)) {
-              throw new DatabaseException(
-                  SqlState.LOCK_NOT_AVAILABLE,
-                  "an advisory lock was not free within lock_timeout, " + limit + " ms");
-            }
-          });
-    } else if (!locks.tryTake(request)) {
+    if (locks == null || all.isEmpty()) {
+      locks = holders.get(); // The database may have been reopened.
+    }
+    if (!all.containsKey(request)
+        && !locks.take(request, check == null ? null : waits.apply(check))) {
       return false;
     }
+    all.merge(request, 1, Integer::sum);
     holds.incrementAndGet();
     if (ofTransaction) {
-      atTransactionEnd.accept(() -> release(request));
+      atTransactionEnd.accept(() -> drop(request));
     } else {
       held.merge(request, 1, Integer::sum);
     }
@@ -95,19 +90,18 @@ public final class SessionLocks {
   }
 
   /** Gives back one hold of the session; tells whether it had one. */
-  public boolean release(AdvisoryLocks.Key key, boolean shared) {
-    AdvisoryLocks.Request request = new AdvisoryLocks.Request(sessionId, key, shared);
+  public boolean release(AdvisoryLocks.Request request) {
     if (!held.containsKey(request)) {
       return false;
     }
     held.computeIfPresent(request, (same, count) -> count == 1 ? null : count - 1);
-    release(request);
+    drop(request);
     return true;
   }
 
   /** Gives back all holds of the session. */
   public void releaseAll() {
-    held.forEach((request, count) -> IntStream.range(0, count).forEach(i -> release(request)));
+    held.forEach((request, count) -> IntStream.range(0, count).forEach(i -> drop(request)));
     held.clear();
   }
 
@@ -121,8 +115,10 @@ public final class SessionLocks {
     return holds.get() > 0;
   }
 
-  private void release(AdvisoryLocks.Request request) {
+  private void drop(AdvisoryLocks.Request request) {
     holds.decrementAndGet();
-    locks.release(request);
+    if (all.computeIfPresent(request, (_, count) -> count == 1 ? null : count - 1) == null) {
+      requireNonNull(locks).release(request);
+    }
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Advisory locks: locks on numbers whose meaning applications agree on.
+ * A session's advisory locks, and the view of all locks. The lock manager is in storage.
  *
  * <p>Internal: not part of the public API.
  */

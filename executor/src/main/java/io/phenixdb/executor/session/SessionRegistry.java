@@ -1,6 +1,6 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.lock.AdvisoryLocks;
+import io.phenixdb.executor.lock.LockMonitor;
 import io.phenixdb.executor.notification.Channels;
 import io.phenixdb.executor.token.TokenSessions;
 import io.phenixdb.storage.schedule.Scheduler;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The sessions of a database. Thread-safe. */
 public final class SessionRegistry {
   private final Channels channels = new Channels();
-  private final AdvisoryLocks locks = new AdvisoryLocks();
+  private final LockMonitor locks = new LockMonitor();
   private final ExportedSnapshots snapshots = new ExportedSnapshots();
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
@@ -85,8 +85,8 @@ public final class SessionRegistry {
     return databases.get(database) instanceof SessionRegistry other ? other.size() : 0;
   }
 
-  /** The advisory locks of all sessions. */
-  public AdvisoryLocks locks() {
+  /** Who holds locks, and who waits. */
+  public LockMonitor locks() {
     return locks;
   }
 

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.ValueAtPercentile;
+import io.phenixdb.executor.lock.LockMonitor;
 import io.phenixdb.executor.mirror.MirrorStatus;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.session.PastStatement;
@@ -20,6 +21,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.report.EncryptionState;
 import io.phenixdb.storage.report.RemoteUsage;
@@ -30,6 +32,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -181,7 +184,9 @@ final class EngineRows {
   }
 
   void sessions(Reading reading, RowSink sink) {
+    Map<Long, LockInfo> waits = sessions.locks().waits();
     for (SessionInfo session : sessions.sessions()) {
+      LockInfo wait = waits.get(session.id());
       boolean busy = !session.running().isEmpty();
       sink.add(
           session.id(),
@@ -195,7 +200,10 @@ final class EngineRows {
           session.statements(),
           session.transactionMillis() == 0
               ? null
-              : localMicros(session.transactionMillis(), reading));
+              : localMicros(session.transactionMillis(), reading),
+          wait == null ? null : sessions.locks().describe(wait),
+          wait == null ? null : localMicros(wait.waitStartMillis(), reading),
+          wait == null ? null : LockMonitor.blockers(wait));
     }
   }
 

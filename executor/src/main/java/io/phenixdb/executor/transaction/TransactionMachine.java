@@ -7,7 +7,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.Lock;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,18 +20,30 @@ public final class TransactionMachine {
   private final TransactionEffects effects;
   private final Cursors cursors = new Cursors();
   private final Deque<Savepoint> savepoints = new ArrayDeque<>();
+  private Storage storage = (_, _) -> {};
   private volatile TransactionState state = TransactionState.IDLE;
 
   /** The cause of {@link TransactionState#ROLLED_BACK}; null in other states. */
   private @Nullable DatabaseException conflict;
 
-  /** A position in each of the write set, the effects and the cursors. */
-  private record Savepoint(String name, int writes, int effects, long cursors) {}
+  /** A position in each of the write set, the locks, the effects and the cursors. */
+  private record Savepoint(String name, int writes, int locks, int effects, long cursors) {}
+
+  /** The storage transaction, if it is on this node. */
+  public interface Storage {
+    /** Returns to a position of the write set, and releases the locks since a mark. */
+    void undo(int writes, int locks);
+  }
 
   /** An idle machine; {@code channels} receive the notifications of committed transactions. */
   public TransactionMachine(Channels channels, Lock sessionLock) {
     this.effects = new TransactionEffects(channels);
     this.sessionLock = sessionLock;
+  }
+
+  /** Names who undoes writes and locks. */
+  public void undoStorageBy(Storage owner) {
+    storage = owner;
   }
 
   public TransactionState state() {
@@ -88,10 +99,21 @@ public final class TransactionMachine {
     state = state.after(Event.MAKE_IMPLICIT);
   }
 
-  /** Aborts the transaction, and undoes the effects that no savepoint can bring back. */
+  /**
+   * Aborts the transaction, and undoes the writes, locks and effects that no savepoint can bring
+   * back.
+   */
   void abort() {
     state = state.after(Event.ABORT);
-    effects.rollbackTo(savepoints.isEmpty() ? 0 : savepoints.getFirst().effects());
+    Savepoint last = savepoints.isEmpty() ? new Savepoint("", 0, 0, 0, 0) : savepoints.getFirst();
+    try {
+      if (state == TransactionState.FAILED) {
+        storage.undo(last.writes(), last.locks());
+      }
+    } catch (DatabaseException closed) {
+      // The client gets the first error, and its rollback releases what is left.
+    }
+    effects.rollbackTo(last.effects());
   }
 
   /** The storage transaction was rolled back without the client's request. */
@@ -116,8 +138,8 @@ public final class TransactionMachine {
   }
 
   /** Adds a savepoint at a position of the write set. It hides an earlier one of the same name. */
-  public void savepoint(String name, int writes) {
-    savepoints.push(new Savepoint(name, writes, effects.mark(), cursors.mark()));
+  public void savepoint(String name, int writes, int locks) {
+    savepoints.push(new Savepoint(name, writes, locks, effects.mark(), cursors.mark()));
   }
 
   /** The positions of all savepoints in the write set. */
@@ -125,15 +147,11 @@ public final class TransactionMachine {
     return savepoints.stream().mapToInt(Savepoint::writes);
   }
 
-  /**
-   * Returns to a savepoint, which remains. Later ones are released.
-   *
-   * @param undoWrites receives the savepoint's position in the write set
-   */
-  public void rollbackTo(String name, IntConsumer undoWrites) {
+  /** Returns to a savepoint, which remains. Later ones are released. */
+  public void rollbackTo(String name) {
     Savepoint savepoint = releaseAfter(name);
     cursors.closeSince(savepoint.cursors());
-    undoWrites.accept(savepoint.writes());
+    storage.undo(savepoint.writes(), savepoint.locks());
     effects.rollbackToSavepoint(savepoint.effects());
     state = state.after(Event.ROLLBACK_TO_SAVEPOINT);
   }

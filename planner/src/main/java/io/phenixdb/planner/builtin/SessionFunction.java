@@ -49,6 +49,8 @@ public enum SessionFunction implements ScalarFunction {
   CANCEL_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_CANCEL_BACKEND")),
   /** Argument: the id of a session; ends it; whether there is such a session. */
   END_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_TERMINATE_BACKEND")),
+  /** Argument: the id of a session; the sessions that keep it from getting a lock. */
+  PG_BLOCKING_PIDS(takes(BIGINT).gives(DataType.array(DataType.INTEGER)).varying(Stability.ROW)),
   /** Arguments: a channel, a text; all who listen get it when the transaction has committed. */
   PG_NOTIFY(takes(VARCHAR, VARCHAR).gives(VARCHAR).seesNulls().varying(Stability.EFFECT)),
   /** An identifier of the current snapshot, for SET TRANSACTION SNAPSHOT. */

@@ -306,7 +306,10 @@ final class SysTables {
             text("isolation"),
             time("connected_at"),
             bigint("statements"),
-            time("transaction_started_at")),
+            time("transaction_started_at"),
+            text("waiting_for"),
+            time("waiting_since"),
+            text("blocked_by")),
         table(
             "statements",
             bigint("session_id"),

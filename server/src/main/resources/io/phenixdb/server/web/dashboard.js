@@ -29,6 +29,9 @@ const queries = {
     FROM sys.tier_moves ORDER BY moved_at DESC LIMIT 20`,
   statements: `SELECT session_id, user_name, statement_text, elapsed_millis, rows_done, rows_total
     FROM sys.statements WHERE statement_text NOT LIKE '%FROM sys.statements%' ORDER BY elapsed_millis DESC`,
+  waits: `SELECT session_id, user_name, application_name, state, in_transaction, waiting_for, blocked_by,
+      TIMESTAMPDIFF(SECOND, waiting_since, LOCALTIMESTAMP) AS seconds
+    FROM sys.sessions ORDER BY waiting_since`,
   top: `SELECT role_name, query, calls, total_exec_time, cpu_time, p50_exec_time, p99_exec_time,
       hot_rows_read + warm_rows_read + cold_rows_read AS rows_read
     FROM pg_catalog.pg_stat_statements WHERE query NOT LIKE '%FROM sys.%'
@@ -85,6 +88,7 @@ export class Dashboard {
   #heatMap = h('div', {class: 'panel-body'});
   #moves = h('div', {class: 'panel-body'});
   #running = h('div', {class: 'panel-body'});
+  #waits = h('div', {class: 'panel-body lock-waits'});
   #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
   #shards = new ShardPanel();
@@ -104,6 +108,7 @@ export class Dashboard {
       panel('Heat', this.#heatMap),
       panel('Rows that have moved', this.#moves),
       panel('Running statements', this.#running),
+      panel('Lock waits', this.#waits),
       panel('Slow and failed statements', this.#slow),
       panel('Statements by total time', this.#top),
       this.#costs.elements,
@@ -125,6 +130,7 @@ export class Dashboard {
       [this.#heatMap, 'heat', rows => this.#drawHeatMap(rows)],
       [this.#moves, 'moves', rows => this.#drawMoves(rows)],
       [this.#running, 'statements', rows => this.#drawRunning(rows)],
+      [this.#waits, 'waits', rows => this.#drawWaits(rows)],
       [this.#slow, 'slow', rows => this.#drawSlow(rows)],
       [this.#top, 'top', rows => this.#drawTop(rows)],
     ];
@@ -243,6 +249,19 @@ export class Dashboard {
       ])));
   }
 
+  #drawWaits(sessions) {
+    const waiting = sessions.filter(row => row.waiting_for !== null);
+    const byId = new Map(sessions.map(row => [String(row.session_id), row]));
+    this.#waits.replaceChildren(waiting.length === 0
+      ? h('p', {class: 'hint'}, 'No session waits for a lock.')
+      : table(['Session', 'Waits for', 'For', 'Blocked by'], waiting.map(row => [
+        sessionText(row),
+        row.waiting_for,
+        `${Math.max(0, row.seconds)} s`,
+        h('div', {}, row.blocked_by.split(', ').filter(Boolean).map(id => blocker(id, byId.get(id)))),
+      ])));
+  }
+
   #drawTop(rows) {
     const times = ['total_exec_time', 'cpu_time', 'p50_exec_time', 'p99_exec_time'];
     this.#top.replaceChildren(rows.length === 0
@@ -278,6 +297,22 @@ export class Dashboard {
 }
 
 const tierNames = ['hot', 'warm', 'cold'];
+
+function sessionText(row) {
+  const names = [row.user_name, row.application_name].filter(Boolean).join(', ');
+  return names ? `${row.session_id} (${names})` : row.session_id;
+}
+
+/** A blocker that does not wait itself is the head of its chain, and stands out. */
+function blocker(id, row) {
+  if (!row) {
+    return h('div', {}, id === '0' ? 'a commit or background work' : `${id}, on another node`);
+  }
+  const state = row.state === 'idle' && row.in_transaction === 'true' ? 'idle in transaction' : row.state;
+  return h('div', {}, row.waiting_for === null
+    ? h('b', {}, `${sessionText(row)}, ${state}`)
+    : `${sessionText(row)}, waiting`);
+}
 
 /** Only who leads knows how far the others are. */
 function nodeLag(row, followed) {

@@ -463,6 +463,23 @@ class ConsolePageTest {
   }
 
   @Test
+  void theDashboardShowsWhoBlocksWhom() throws Exception {
+    try (Connection holder = DriverManager.getConnection(server.jdbcUrl())) {
+      run(holder, "SET application_name = 'billing'", "BEGIN", "DELETE FROM cites");
+      runInEditor("DO 'BEGIN LOCK cites IN SHARE MODE; END'");
+      click("Dashboard");
+      browser.await(
+          "document.querySelector('.lock-waits b').textContent.endsWith('billing), idle in transaction')");
+      browser.await(
+          "document.querySelector('.lock-waits').textContent.includes('table main.cites in SHARE mode')");
+      browser.evaluate(
+          "(document.querySelector('.lock-waits').scrollIntoView({block: 'center'}), 1)");
+      keep("lock-waits");
+    }
+    browser.await("document.querySelector('.lock-waits .hint')");
+  }
+
+  @Test
   void theDashboardDrawsCostsTheirForecastAndTheHealthOfData() throws Exception {
     Path directory = folder.resolve("growing");
     for (int daysAgo = 9; daysAgo >= 0; daysAgo -= 3) {

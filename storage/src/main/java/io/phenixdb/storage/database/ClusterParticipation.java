@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.distributed.ClusterNode;
 import io.phenixdb.storage.engine.ExportedSnapshot;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
@@ -109,6 +110,12 @@ final class ClusterParticipation {
 
   @Nullable ExportedSnapshot findSnapshot(String exporter, String id) {
     return shardedNode() instanceof ClusterNode part ? part.exports().find(exporter, id) : null;
+  }
+
+  List<LockInfo> locks(boolean onlyWaiting) {
+    return shardedNode() instanceof ClusterNode part
+        ? part.locks(onlyWaiting)
+        : transactions.locks().list(onlyWaiting);
   }
 
   /** Ends the calls between nodes, for which background tasks may be waiting. */

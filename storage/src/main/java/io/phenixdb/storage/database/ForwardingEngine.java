@@ -4,9 +4,11 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
@@ -342,6 +344,16 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public void offerSnapshots(ExportedSnapshot.Source snapshots) {
     register(engine -> engine.offerSnapshots(snapshots));
+  }
+
+  @Override
+  public AdvisoryLocks advisoryLocks(long sessionId) {
+    return call(engine -> engine.advisoryLocks(sessionId));
+  }
+
+  @Override
+  public List<LockInfo> locks(boolean onlyWaiting) {
+    return call(engine -> engine.locks(onlyWaiting));
   }
 
   @Override

@@ -7,11 +7,13 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.crypt.PlainFileWork;
 import io.phenixdb.storage.effects.RowMove;
+import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
@@ -261,6 +263,16 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   @Override
   public void offerSnapshots(ExportedSnapshot.Source snapshots) {
     cluster.offerSnapshots(snapshots);
+  }
+
+  @Override
+  public AdvisoryLocks advisoryLocks(long sessionId) {
+    return transactions.locks().advisoryLocks(sessionId);
+  }
+
+  @Override
+  public List<LockInfo> locks(boolean onlyWaiting) {
+    return cluster.locks(onlyWaiting);
   }
 
   @Override

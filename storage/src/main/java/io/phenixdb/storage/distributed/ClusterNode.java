@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.AccessEvent;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.error.DatabaseException;
@@ -326,5 +327,13 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     if (home().isCoordinated()) {
       first.commits().abandon();
     }
+  }
+
+  /** The locks on all nodes that answer soon. Those of an older release do not. */
+  public List<LockInfo> locks(boolean onlyWaiting) {
+    return peers().askAll(peer -> peer.locks(onlyWaiting)).values().stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 }

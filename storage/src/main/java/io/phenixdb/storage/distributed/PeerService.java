@@ -1,6 +1,7 @@
 package io.phenixdb.storage.distributed;
 
 import io.phenixdb.storage.engine.AccessEvent;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.protocol.WireName;
@@ -33,6 +34,10 @@ interface PeerService {
   /** For each caller that waits for a lock on the node, the callers in its way. */
   @MethodId(1415914713)
   Map<String, Set<String>> lockWaits();
+
+  /** The locks of the node's shards, or only the requests that wait. */
+  @MethodId(1210)
+  List<LockInfo> locks(boolean onlyWaiting);
 
   /** As {@link ShardParticipant#inquire}. */
   @MethodId(-459140960)
@@ -115,6 +120,13 @@ interface PeerService {
                     .add(blocker.toString()));
       }
       return waits;
+    }
+
+    @Override
+    public List<LockInfo> locks(boolean onlyWaiting) {
+      return node.participants().stream()
+          .flatMap(shard -> shard.system().locks().list(onlyWaiting).stream())
+          .toList();
     }
 
     @Override

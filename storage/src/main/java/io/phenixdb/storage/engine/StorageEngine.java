@@ -87,4 +87,13 @@ public interface StorageEngine
    */
   @Override
   void close();
+
+  /** A new holder of advisory locks. Its locks are void once a node has reopened its database. */
+  AdvisoryLocks advisoryLocks(long sessionId);
+
+  /**
+   * The locks on all shards, or only the requests that wait. Rows and keys are listed only while
+   * somebody waits for them.
+   */
+  List<LockInfo> locks(boolean onlyWaiting);
 }

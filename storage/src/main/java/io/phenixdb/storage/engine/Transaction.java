@@ -436,6 +436,17 @@ public interface Transaction extends AutoCloseable {
   @MethodId(646366707)
   void rollbackTo(int position);
 
+  /** Begins a savepoint for locks, and returns its positive number. */
+  @MethodId(1206)
+  int markLocks();
+
+  /**
+   * Releases the locks that were taken since a {@link #markLocks mark}, or all for 0. What was
+   * written since must have been rolled back.
+   */
+  @MethodId(1207)
+  void releaseLocks(int mark);
+
   /**
    * Checks at a statement's end what only then can be checked: foreign keys of what was written
    * since the position (23503).

@@ -1,10 +1,11 @@
 package io.phenixdb.storage.lock;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.phenixdb.storage.engine.LockInfo;
 
 /**
- * What can be locked: a committed row of a table, a unique key in it, the whole table, or an object
- * of the catalog.
+ * What can be locked: a committed row of a table, a unique key in it, the whole table, an object of
+ * the catalog, or the number of an advisory lock.
  */
 public record Claim(long tableId, long rowId) {
   /** No row has this id. */
@@ -12,6 +13,12 @@ public record Claim(long tableId, long rowId) {
 
   /** No table has this id. */
   private static final long CATALOG = 0;
+
+  private static final long ADVISORY = -1;
+  private static final long ADVISORY_PAIR = -2;
+
+  /** The bits of a table id from here on name the shard, since row ids repeat in each. */
+  public static final int SHARD_SHIFT = 48;
 
   /** Bits that no row id has. They name the further locks of a row. */
   private static final long KEY_REMOVAL = 1L << 62;
@@ -39,7 +46,7 @@ public record Claim(long tableId, long rowId) {
 
   /** Whether it is one of the locks of a row. */
   public boolean isRow() {
-    return rowId > 0 && tableId != CATALOG;
+    return rowId > 0 && tableId > CATALOG;
   }
 
   /** The whole of a table. */
@@ -49,7 +56,7 @@ public record Claim(long tableId, long rowId) {
 
   /** Whether it is a whole table. */
   public boolean isTable() {
-    return rowId == WHOLE_TABLE;
+    return rowId == WHOLE_TABLE && !isAdvisory();
   }
 
   /** An object of the catalog, by its id. */
@@ -73,5 +80,27 @@ public record Claim(long tableId, long rowId) {
   /** Whether it is an object or a name of the catalog. */
   public boolean isOfCatalog() {
     return tableId == CATALOG;
+  }
+
+  static Claim ofAdvisory(long number, boolean pair) {
+    return new Claim(pair ? ADVISORY_PAIR : ADVISORY, number);
+  }
+
+  boolean isAdvisory() {
+    return tableId < 0;
+  }
+
+  LockInfo.Kind kind() {
+    if (isAdvisory()) {
+      return tableId == ADVISORY ? LockInfo.Kind.ADVISORY : LockInfo.Kind.ADVISORY_PAIR;
+    } else if (isOfCatalog()) {
+      return rowId < 0 ? LockInfo.Kind.NAME : LockInfo.Kind.OBJECT;
+    }
+    return isTable() ? LockInfo.Kind.TABLE : isRow() ? LockInfo.Kind.ROW : LockInfo.Kind.KEY;
+  }
+
+  /** As {@link LockInfo#id}. */
+  long listedId() {
+    return tableId > CATALOG ? tableId & ((1L << SHARD_SHIFT) - 1) : rowId;
   }
 }

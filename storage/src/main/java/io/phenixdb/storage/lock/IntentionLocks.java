@@ -63,6 +63,31 @@ final class IntentionLocks {
     }
   }
 
+  boolean holds(long tableId, LockHolder holder, LockMode mode) {
+    if (!(holder.stripe instanceof Stripe stripe)) {
+      return false;
+    }
+    synchronized (stripe) {
+      return stripe.entries.contains(new Entry(tableId, holder, mode));
+    }
+  }
+
+  void release(long tableId, LockHolder holder, LockMode mode) {
+    if (holder.stripe instanceof Stripe stripe) {
+      synchronized (stripe) {
+        stripe.entries.remove(new Entry(tableId, holder, mode));
+      }
+    }
+  }
+
+  void forEach(Consumer<Entry> action) {
+    for (Stripe stripe : stripes) {
+      synchronized (stripe) {
+        stripe.entries.forEach(action);
+      }
+    }
+  }
+
   /** Releases a holder's locks, and opens the paths that it has closed. */
   void release(LockHolder holder) {
     Stripe stripe = holder.stripe;

@@ -1,12 +1,13 @@
 package io.phenixdb.storage.lock;
 
+import io.phenixdb.storage.engine.LockMode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction as the locks know it: what it has, and what it waits for. */
+/** A transaction, or the advisory locks of a session: what it holds, and what it waits for. */
 public final class LockHolder implements LockTable.Entry {
   /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
   final List<Claim> claims = new ArrayList<>();
@@ -32,6 +33,10 @@ public final class LockHolder implements LockTable.Entry {
   private volatile @Nullable ExplicitLocks explicit;
   private volatile boolean contended;
   private volatile Object caller;
+  private volatile long sessionId;
+
+  /** Null until the first savepoint. Confined to the transaction's thread. */
+  @Nullable SavepointLog savepoints;
 
   /**
    * A transaction without locks.
@@ -91,5 +96,31 @@ public final class LockHolder implements LockTable.Entry {
 
   Object caller() {
     return caller;
+  }
+
+  /** Names its session, or 0 for none. */
+  public void setSession(long id) {
+    sessionId = id;
+  }
+
+  long sessionId() {
+    return sessionId;
+  }
+
+  boolean isAdvisory() {
+    return caller instanceof AdvisoryHolder.Caller;
+  }
+
+  /** Makes the locks that it takes from now on belong to a savepoint. Numbers ascend from 1. */
+  public void markSavepoint(int number) {
+    savepoints = savepoints == null ? new SavepointLog() : savepoints;
+    savepoints.mark(number);
+  }
+
+  /** Notes a lock that it did not hold in that mode. */
+  void took(Claim claim, LockMode mode) {
+    if (savepoints != null) {
+      savepoints.add(claim, mode);
+    }
   }
 }

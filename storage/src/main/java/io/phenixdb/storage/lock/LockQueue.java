@@ -3,11 +3,14 @@ package io.phenixdb.storage.lock;
 import io.phenixdb.storage.engine.LockMode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,10 +106,23 @@ final class LockQueue implements LockTable.Entry {
     waiting.remove(waiter);
   }
 
-  void release(LockHolder holder) {
-    holders.remove(holder);
+  /** The set of modes that a transaction holds. */
+  int modesOf(LockHolder holder) {
+    return holders.getOrDefault(holder, 0);
+  }
+
+  void forEachHolder(BiConsumer<LockHolder, LockMode> action) {
+    holders.forEach((holder, modes) ->
+        Arrays.stream(LockMode.values())
+            .filter(mode -> (modes & mode.bit()) != 0)
+            .forEach(mode -> action.accept(holder, mode)));
+  }
+
+  /** Releases a set of modes. */
+  void release(LockHolder holder, int modes) {
+    holders.computeIfPresent(holder, (_, held) -> (held & ~modes) == 0 ? null : held & ~modes);
     for (Waiter waiter : waiting) {
-      if (waiter.yielding != null) {
+      if (waiter.yielding != null && !waiter.mode.conflictsWith(modesOf(holder))) {
         waiter.yielding.released(holder);
       }
     }
@@ -119,7 +135,7 @@ final class LockQueue implements LockTable.Entry {
     Iterator<Waiter> line = waiting.iterator();
     while (line.hasNext()) {
       Waiter waiter = line.next();
-      boolean inTurn = !waiter.mode.conflictsWith(wanted) || holders.containsKey(waiter.holder);
+      boolean inTurn = !waiter.mode.conflictsWith(wanted) || skipsLine(waiter);
       if (inTurn && admits(waiter.holder, waiter.mode)) {
         line.remove();
         grant(waiter.holder, waiter.mode);
@@ -136,18 +152,28 @@ final class LockQueue implements LockTable.Entry {
    * aside does not count.
    */
   List<LockHolder> before(Waiter waiter) {
+    return before(waiter, earlier -> earlier.yielding == null);
+  }
+
+  /** The conflicting holders, and those of the earlier waiters that count. */
+  List<LockHolder> before(Waiter waiter, Predicate<Waiter> counts) {
     List<LockHolder> before = conflicting(waiter.holder, waiter.mode);
-    if (holders.containsKey(waiter.holder)) {
-      return before; // who wants more of what it has is first in line
+    if (skipsLine(waiter)) {
+      return before;
     }
     for (Waiter earlier : waiting) {
       if (earlier == waiter) {
         break;
       }
-      if (earlier.yielding == null && waiter.mode.conflictsWith(earlier.mode.bit())) {
+      if (counts.test(earlier) && waiter.mode.conflictsWith(earlier.reservedModes())) {
         before.add(earlier.holder);
       }
     }
     return before;
+  }
+
+  /** A holder that wants a further mode waits only for the other holders. */
+  private boolean skipsLine(Waiter waiter) {
+    return waiter.overtakes || holders.containsKey(waiter.holder);
   }
 }

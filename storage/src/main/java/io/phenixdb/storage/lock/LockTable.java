@@ -1,38 +1,35 @@
 package io.phenixdb.storage.lock;
 
+import io.phenixdb.storage.engine.AdvisoryLocks;
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that open transactions have. Thread-safe.
+ * The lock manager: requests, waits and releases of all kinds of locks. Thread-safe.
  *
- * <p>A lock that one transaction alone wants, or that all only share, is an entry of a concurrent
- * map, taken and given back without a mutex. It becomes a {@link LockQueue} when somebody else asks
- * for it; all of these are guarded by one mutex, under which it is also found out whether waiting
- * would have an end.
- *
- * <p>A row in a bitmap of {@link ManyLocks} belongs to the holder of that bitmap. An entry of
- * another holder for it is an attempt that is about to fail.
+ * <p>{@link LockEntries} records the holders. One mutex guards all queues and the {@link
+ * WaitForGraph}.
  */
 public final class LockTable {
-  private final ConcurrentHashMap<Claim, Entry> locks = new ConcurrentHashMap<>();
+  private static final int ALL_MODES = -1;
+
   private final ReentrantLock mutex = new ReentrantLock();
-  private final IntentionLocks intentions = new IntentionLocks();
-  private final ManyLocks many = new ManyLocks();
+  private final LockEntries entries = new LockEntries(mutex);
+  private final AtomicInteger advisoryCount = new AtomicInteger();
 
   private final WaitForGraph waits = new WaitForGraph();
   private final DeadlockLosses losses = new DeadlockLosses();
@@ -59,7 +56,7 @@ public final class LockTable {
     }
     mutex.lock();
     try {
-      return queueFor(claim, holder, mode).tryGrant(holder, mode);
+      return tryGrant(entries.queueFor(claim, holder, mode), holder, mode);
     } finally {
       mutex.unlock();
     }
@@ -102,48 +99,38 @@ public final class LockTable {
 
   /** Whether another transaction has a lock of a row or key that conflicts with a mode. */
   public boolean isTaken(Claim claim, LockHolder holder, LockMode mode) {
-    return anyHolder(claim, mode, other -> other != holder);
+    return entries.anyHolder(claim, mode, other -> other != holder);
   }
 
   /** Whether another transaction has locked a row or key explicitly. */
   public boolean isTakenExplicitly(Claim claim, LockHolder holder) {
-    return anyHolder(
+    return entries.anyHolder(
         claim, LockMode.ACCESS_EXCLUSIVE, other -> other != holder && other.isExplicit(claim));
   }
 
   /** Whether a transaction has the lock of a row or key, in any mode. */
   public boolean holds(Claim claim, LockHolder holder) {
-    return anyHolder(claim, LockMode.ACCESS_EXCLUSIVE, other -> other == holder);
+    return entries.anyHolder(claim, LockMode.ACCESS_EXCLUSIVE, other -> other == holder);
   }
 
-  /** Tests the holders that a request in some mode conflicts with. */
-  private boolean anyHolder(Claim claim, LockMode mode, Predicate<LockHolder> test) {
-    Entry entry = locks.get(claim);
-    if (!(entry instanceof LockQueue) && !mayBeInBitmap(claim)) {
-      return anyHolder(entry, mode, test);
+  /** After false, a holder with savepoints does not have the lock in that mode yet. */
+  private boolean takeFree(Claim claim, LockHolder holder, LockMode mode) {
+    if (holder.savepoints != null && entries.holds(claim, holder, mode)) {
+      return true;
     }
-    mutex.lock();
-    try {
-      return many.holder(claim.tableId(), claim.rowId()) instanceof LockHolder owner
-          ? test.test(owner)
-          : anyHolder(locks.get(claim), mode, test);
-    } finally {
-      mutex.unlock();
+    boolean taken = entries.takeFree(claim, holder, mode);
+    if (taken) {
+      holder.took(claim, mode);
     }
+    return taken;
   }
 
-  private static boolean anyHolder(
-      @Nullable Entry entry, LockMode mode, Predicate<LockHolder> test) {
-    return switch (entry) {
-      case null -> false;
-      case LockHolder single -> test.test(single);
-      case Sharers sharers -> mode.conflictsWith(LockMode.SHARE.bit()) && sharers.anyMatch(test);
-      case LockQueue queue -> queue.conflicting(null, mode).stream().anyMatch(test);
-    };
-  }
-
-  private boolean mayBeInBitmap(Claim claim) {
-    return claim.isRow() && !many.isEmpty();
+  private static boolean tryGrant(LockQueue queue, LockHolder holder, LockMode mode) {
+    boolean granted = queue.tryGrant(holder, mode);
+    if (granted) {
+      holder.took(queue.claim(), mode);
+    }
+    return granted;
   }
 
   private boolean take(
@@ -153,11 +140,11 @@ public final class LockTable {
       return true;
     }
     Waiter waiter;
-    Set<Waiter> victims;
+    List<Waiter> woken = new ArrayList<>();
     mutex.lock();
     try {
-      LockQueue queue = queueFor(claim, holder, mode);
-      if (instant ? queue.conflicting(holder, mode).isEmpty() : queue.tryGrant(holder, mode)) {
+      LockQueue queue = entries.queueFor(claim, holder, mode);
+      if (instant ? queue.conflicting(holder, mode).isEmpty() : tryGrant(queue, holder, mode)) {
         forgetIfUnused(queue);
         return true;
       }
@@ -166,27 +153,40 @@ public final class LockTable {
       if (obstacles.ownCaller() && !waitsForOwnCaller(claim, waiter, wait, request)) {
         return false;
       }
-      victims = obstacles.cycles();
-      breakCycles(victims, holder);
+      Set<Waiter> overtaking = Set.of();
+      if (!obstacles.cycles().isEmpty()) {
+        WaitForGraph.Obstacles holders = waits.holdersInTheWay(waiter);
+        if (holders.cycles().isEmpty() && !holders.ownCaller()) {
+          overtaking = holders.reached();
+        } else {
+          breakCycles(obstacles.cycles(), holder);
+          woken.addAll(obstacles.cycles());
+        }
+      }
       if (request == Request.YIELDING) {
         waiter.yielding = new Yielding(millis -> stepAsideAfter(millis, waiter));
       }
       queue.enqueue(waiter);
       waits.add(waiter);
+      // A cycle that exists only by the order of queues needs no victim.
+      for (Waiter each : overtaking) {
+        each.overtakes = true;
+        woken.addAll(proceed(each.queue));
+      }
     } finally {
       mutex.unlock();
     }
     try {
-      tell(victims);
+      tell(woken);
       wait.await(waiter.granted);
     } finally {
-      stopWaiting(waiter);
+      stopWaiting(waiter, instant);
     }
     if (waiter.isVictim) {
       throw deadlock();
     }
     if (instant) {
-      leave(waiter.queue, holder);
+      leave(waiter.queue, holder, ALL_MODES);
     }
     return true;
   }
@@ -244,7 +244,7 @@ public final class LockTable {
     int next = 0;
     if (holder.claims.size() + count > ManyLocks.FROM) {
       while (next < count) {
-        next = takeMany(tableId, rowIds, next, count, holder);
+        next = entries.takeMany(tableId, rowIds, next, count, holder);
         if (next < count) {
           take(new Claim(tableId, rowIds[next++]), holder, LockMode.ACCESS_EXCLUSIVE, wait);
         }
@@ -253,120 +253,6 @@ public final class LockTable {
     for (; next < count; next++) {
       take(new Claim(tableId, rowIds[next]), holder, LockMode.ACCESS_EXCLUSIVE, wait);
     }
-  }
-
-  /** Locks rows up to the first that somebody else has, and returns its position. */
-  private int takeMany(long tableId, long[] rowIds, int from, int count, LockHolder holder) {
-    mutex.lock();
-    try {
-      for (int i = from; i < count; i++) {
-        LockHolder owner = many.holder(tableId, rowIds[i]);
-        if (owner != holder && (owner != null || !addToMany(tableId, rowIds[i], holder))) {
-          return i;
-        }
-      }
-      return count;
-    } finally {
-      mutex.unlock();
-    }
-  }
-
-  /** Locks a row that is in no bitmap, unless another has its entry. The caller has the mutex. */
-  private boolean addToMany(long tableId, long rowId, LockHolder holder) {
-    // In this order: takeFree makes its entry first, and then looks at the bitmaps.
-    many.add(tableId, rowId, holder);
-    Entry entry = locks.get(new Claim(tableId, rowId));
-    if (entry == null || entry == holder) {
-      return true;
-    }
-    many.remove(tableId, rowId, holder);
-    return false;
-  }
-
-  /** Takes an uncontended lock. After false the caller must ask the lock's {@link #queue}. */
-  private boolean takeFree(Claim claim, LockHolder holder, LockMode mode) {
-    if (claim.isTable()) {
-      return mode.isIntention() && intentions.tryTake(claim.tableId(), holder, mode);
-    } else if (mode != LockMode.ACCESS_EXCLUSIVE) {
-      return mode == LockMode.SHARE && shareFree(claim, holder);
-    } else if (claim.isRow() && holder.claims.size() >= ManyLocks.FROM) {
-      return takeMany(claim.tableId(), new long[] {claim.rowId()}, 0, 1, holder) == 1;
-    }
-    Entry before = locks.putIfAbsent(claim, holder);
-    if (before != null) {
-      return before == holder;
-    }
-    holder.claims.add(claim);
-    // In this order: a bitmap that had the row may have passed it on through a queue meanwhile.
-    return !isInOtherBitmap(claim, holder) && locks.get(claim) == holder;
-  }
-
-  private boolean shareFree(Claim claim, LockHolder holder) {
-    while (locks.putIfAbsent(claim, new Sharers(holder, null)) instanceof Entry before) {
-      if (!(before instanceof Sharers sharers)) {
-        return before == holder;
-      } else if (sharers.anyMatch(other -> other == holder)) {
-        return true;
-      } else if (locks.replace(claim, sharers, new Sharers(holder, sharers))) {
-        break;
-      }
-    }
-    holder.claims.add(claim);
-    return !claim.isRow()
-        || (!isInOtherBitmap(claim, holder)
-            && locks.get(claim) instanceof Sharers now
-            && now.anyMatch(other -> other == holder));
-  }
-
-  /** Gives back a lock that was taken without the mutex; false if it has become a queue. */
-  private boolean releaseFree(Claim claim, LockHolder holder) {
-    return locks.remove(claim, holder)
-        || !(locks.computeIfPresent(
-                claim,
-                (_, entry) -> entry instanceof Sharers sharers ? sharers.without(holder) : entry)
-            instanceof LockQueue);
-  }
-
-  private boolean isInOtherBitmap(Claim claim, LockHolder holder) {
-    if (!mayBeInBitmap(claim)) {
-      return false;
-    }
-    mutex.lock();
-    try {
-      LockHolder owner = many.holder(claim.tableId(), claim.rowId());
-      return owner != null && owner != holder;
-    } finally {
-      mutex.unlock();
-    }
-  }
-
-  /**
-   * The queue of a lock, with all holders that a request can conflict with. The caller has the
-   * mutex.
-   */
-  private LockQueue queueFor(Claim claim, LockHolder holder, LockMode mode) {
-    LockQueue queue = queue(claim);
-    if (claim.isTable() && mode.blocksWriters()) {
-      intentions.close(claim.tableId(), holder, entry -> queue.grant(entry.holder(), entry.mode()));
-    }
-    return queue;
-  }
-
-  /** The queue of a lock, made of its single holder if need be. The caller has the mutex. */
-  private LockQueue queue(Claim claim) {
-    if (locks.get(claim) instanceof LockQueue known) {
-      return known;
-    }
-    LockQueue queue = new LockQueue(claim);
-    Entry replaced = locks.put(claim, queue);
-    if (many.holder(claim.tableId(), claim.rowId()) instanceof LockHolder owner) {
-      queue.grant(owner, LockMode.ACCESS_EXCLUSIVE);
-    } else if (replaced instanceof LockHolder single) {
-      queue.grant(single, LockMode.ACCESS_EXCLUSIVE);
-    } else if (replaced instanceof Sharers sharers) {
-      sharers.forEach(sharer -> queue.grant(sharer, LockMode.SHARE));
-    }
-    return queue;
   }
 
   /**
@@ -395,11 +281,14 @@ public final class LockTable {
   }
 
   /** Ends a wait, whether it was successful or given up. */
-  private void stopWaiting(Waiter waiter) {
+  private void stopWaiting(Waiter waiter, boolean instant) {
     List<Waiter> next;
     mutex.lock();
     try {
       waits.remove(waiter);
+      if (!instant && (waiter.queue.modesOf(waiter.holder) & waiter.mode.bit()) != 0) {
+        waiter.holder.took(waiter.queue.claim(), waiter.mode);
+      }
       if (waiter.granted.isDone() && !waiter.isVictim) {
         return;
       }
@@ -420,7 +309,7 @@ public final class LockTable {
 
   private void forgetIfUnused(LockQueue queue) {
     if (queue.isUnused()) {
-      locks.remove(queue.claim(), queue);
+      entries.remove(queue.claim(), queue);
     }
   }
 
@@ -448,7 +337,7 @@ public final class LockTable {
         long newer = ofRows && queue.hasWaiters() ? successors.applyAsLong(queue.claim()) : 0;
         if (newer != 0) {
           queue.extendTo(new Claim(queue.claim().tableId(), newer));
-          locks.put(queue.claim(), queue);
+          entries.put(queue);
         }
       }
     } finally {
@@ -466,6 +355,26 @@ public final class LockTable {
     }
   }
 
+  /** A new holder of advisory locks. */
+  public AdvisoryLocks advisoryLocks(long sessionId) {
+    return new AdvisoryHolder(this, sessionId, advisoryCount);
+  }
+
+  /** As {@link io.phenixdb.storage.engine.StorageEngine#locks}. */
+  public List<LockInfo> list(boolean onlyWaiting) {
+    Set<LockInfo> all = new LinkedHashSet<>();
+    if (!onlyWaiting) {
+      entries.list(all::add);
+    }
+    mutex.lock();
+    try {
+      waits.waiters().forEach(waiter -> all.add(waiter.info()));
+    } finally {
+      mutex.unlock();
+    }
+    return List.copyOf(all);
+  }
+
   /** How many transactions wait for a lock. */
   public int waiting() {
     mutex.lock();
@@ -478,30 +387,42 @@ public final class LockTable {
 
   /** Gives back the lock of a row or key that the running statement has taken and not used. */
   public void release(Claim claim, LockHolder holder) {
-    if (!holder.claims.isEmpty() && holder.claims.getLast().equals(claim)) {
-      holder.claims.removeLast();
-    }
-    if (mayBeInBitmap(claim)) {
-      mutex.lock();
-      try {
-        if (many.holder(claim.tableId(), claim.rowId()) == holder) {
-          many.remove(claim.tableId(), claim.rowId(), holder);
-        }
-      } finally {
-        mutex.unlock();
-      }
-    }
-    if (!releaseFree(claim, holder) && locks.get(claim) instanceof LockQueue queue) {
-      leave(queue, holder);
+    if (entries.release(claim, holder) instanceof LockQueue queue) {
+      leave(queue, holder, ALL_MODES);
     }
   }
 
-  private void leave(LockQueue queue, LockHolder holder) {
+  /** Releases one mode. Only a queue can have several for one holder. */
+  void release(Claim claim, LockHolder holder, LockMode mode) {
+    if (claim.isTable()) {
+      entries.intentions.release(claim.tableId(), holder, mode);
+    }
+    if (entries.release(claim, holder) instanceof LockQueue queue) {
+      leave(queue, holder, mode.bit());
+    }
+  }
+
+  /**
+   * Releases the locks that were taken since a {@link LockHolder#markSavepoint savepoint}, or all
+   * for 0.
+   */
+  public void releaseSince(int savepoint, LockHolder holder) {
+    if (holder.savepoints != null) {
+      holder.savepoints.removeSince(savepoint, (claim, mode) -> release(claim, holder, mode));
+    }
+    if (savepoint == 0) {
+      release(holder);
+    }
+  }
+
+  private void leave(LockQueue queue, LockHolder holder, int modes) {
     List<Waiter> next;
     mutex.lock();
     try {
-      holder.queues.remove(queue);
-      queue.release(holder);
+      queue.release(holder, modes);
+      if (queue.modesOf(holder) == 0) {
+        holder.queues.remove(queue);
+      }
       next = proceed(queue);
     } finally {
       mutex.unlock();
@@ -511,27 +432,26 @@ public final class LockTable {
 
   /** Gives back all locks of a transaction that has ended. */
   public void release(LockHolder holder) {
-
-    intentions.release(holder); // First: until then, others can add it to a queue.
+    entries.intentions.release(holder); // First: until then, others can add it to a queue.
     boolean contended = false;
     for (Claim claim : holder.claims) {
-      contended |= !releaseFree(claim, holder);
+      contended |= !entries.releaseFree(claim, holder);
     }
     holder.claims.clear();
-    if (!contended && !holder.isContended() && many.isEmpty()) {
+    if (!contended && !holder.isContended() && entries.many.isEmpty()) {
       return;
     }
     List<Waiter> next = new ArrayList<>();
     mutex.lock();
     try {
-      many.release(holder);
+      entries.many.release(holder);
       losses.ended(holder);
       for (LockQueue queue : holder.queues) {
         Claim replaced = queue.forgetReplaced();
         if (replaced != null) {
-          locks.remove(replaced, queue);
+          entries.remove(replaced, queue);
         }
-        queue.release(holder);
+        queue.release(holder, ALL_MODES);
         next.addAll(proceed(queue));
       }
       holder.queues.clear();

@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Who waits for whom, and which waits would never end. Guarded by the mutex of its {@link
@@ -16,23 +18,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitForGraph {
   private final Map<Object, Waiter> byCaller = new HashMap<>();
+  private final Map<Long, Waiter> bySession = new HashMap<>();
 
   /**
    * What a transaction would wait for, directly or through others.
    *
    * @param ownCaller whether that is another transaction of its own caller
    * @param cycles the waits that lead back to it; without them there is no deadlock
+   * @param reached its own wait and all that it depends on
    */
-  record Obstacles(boolean ownCaller, Set<Waiter> cycles) {}
+  record Obstacles(boolean ownCaller, Set<Waiter> cycles, Set<Waiter> reached) {}
 
   void add(Waiter waiter) {
     waiter.holder.waiting = waiter;
     byCaller.put(waiter.holder.caller(), waiter);
+    bySession.put(waiter.holder.sessionId(), waiter);
   }
 
   void remove(Waiter waiter) {
     waiter.holder.waiting = null;
     byCaller.remove(waiter.holder.caller(), waiter);
+    bySession.remove(waiter.holder.sessionId(), waiter);
   }
 
   int size() {
@@ -41,41 +47,78 @@ final class WaitForGraph {
 
   /** What is in the way of a transaction that is about to join a queue. */
   Obstacles obstacles(Waiter joining) {
-    LockHolder holder = joining.holder;
+    return search(joining, Waiter::blockers);
+  }
+
+  /** The same if nobody kept their place in a queue. */
+  Obstacles holdersInTheWay(Waiter joining) {
+    return search(joining, waiter -> waiter.queue.conflicting(waiter.holder, waiter.mode));
+  }
+
+  private Obstacles search(Waiter joining, Function<Waiter, List<LockHolder>> edges) {
+    LockHolder origin = joining.holder;
     Set<Waiter> cycles = new HashSet<>();
+    Set<Waiter> reached = new HashSet<>(Set.of(joining));
     Set<LockHolder> seen = new HashSet<>();
-    Deque<LockHolder> ahead = new ArrayDeque<>(joining.blockers());
+    Deque<LockHolder> ahead = new ArrayDeque<>(edges.apply(joining));
     while (!ahead.isEmpty()) {
       LockHolder blocker = ahead.remove();
-      if (blocker.caller().equals(holder.caller())) {
-        return new Obstacles(true, Set.of());
+      if (blocker.caller().equals(origin.caller())) {
+        return new Obstacles(true, Set.of(), reached);
       }
-      if (seen.add(blocker)) {
-        follow(blocker.waiting, holder, ahead, cycles);
-        follow(byCaller.get(blocker.caller()), holder, ahead, cycles);
-      }
-    }
-    return new Obstacles(false, cycles);
-  }
-
-  private static void follow(
-      @Nullable Waiter waiter, LockHolder origin, Deque<LockHolder> ahead, Set<Waiter> cycles) {
-    if (waiter != null) {
-      List<LockHolder> blockers = waiter.blockers();
-      if (blockers.contains(origin)) {
-        cycles.add(waiter);
-      } else {
-        ahead.addAll(blockers);
+      for (Waiter waiter : seen.add(blocker) ? waitsOf(blocker) : List.<Waiter>of()) {
+        if (reached.add(waiter)) {
+          List<LockHolder> blockers = edges.apply(waiter);
+          if (blockers.stream().anyMatch(other -> other == origin || arePartners(other, origin))) {
+            cycles.add(waiter);
+          } else {
+            ahead.addAll(blockers);
+          }
+        }
       }
     }
+    return new Obstacles(false, cycles, reached);
   }
 
-  /** Reports the edges, as pairs of a waiting caller and one in its way. */
+  /** The waits that keep a holder from going on. */
+  private List<Waiter> waitsOf(LockHolder holder) {
+    Waiter partner =
+        bySession.get(holder.sessionId()) instanceof Waiter other
+                && arePartners(other.holder, holder)
+            ? other
+            : null;
+    return Stream.of(holder.waiting, byCaller.get(holder.caller()), partner)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Whether two holders are the transaction and the advisory locks of one session. */
+  private static boolean arePartners(LockHolder one, LockHolder other) {
+    return one.sessionId() == other.sessionId() && one.isAdvisory() != other.isAdvisory();
+  }
+
+  List<Waiter> waiters() {
+    return byCaller.values().stream().filter(waiter -> !waiter.granted.isDone()).toList();
+  }
+
+  /**
+   * Reports the edges, as pairs of a waiting caller and one in its way. Two more vertices join a
+   * session's waits in different lock tables: {@code #id} holds its advisory locks, and {@code !id}
+   * waits for one. They sort before all callers, so they are never the victim.
+   */
   void forEachEdge(BiConsumer<Object, Object> edges) {
-    byCaller.forEach((caller, waiter) -> {
-      if (!waiter.granted.isDone()) {
-        waiter.blockers().forEach(blocker -> edges.accept(caller, blocker.caller()));
+    for (Waiter waiter : waiters()) {
+      long session = waiter.holder.sessionId();
+      Object from = waiter.holder.isAdvisory() ? "!" + session : waiter.holder.caller();
+      if (session != 0) {
+        edges.accept("#" + session, from);
       }
-    });
+      for (LockHolder blocker : waiter.blockers()) {
+        edges.accept(from, blocker.isAdvisory() ? "#" + blocker.sessionId() : blocker.caller());
+        if (blocker.sessionId() != 0) {
+          edges.accept(from, "!" + blocker.sessionId());
+        }
+      }
+    }
   }
 }

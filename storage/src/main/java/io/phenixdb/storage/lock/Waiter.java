@@ -1,5 +1,6 @@
 package io.phenixdb.storage.lock;
 
+import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.LockMode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,12 +11,16 @@ final class Waiter {
   final LockHolder holder;
   final LockMode mode;
   final LockQueue queue;
+  final long startMillis = System.currentTimeMillis();
 
   /** Completes when the lock is the transaction's, or when it is chosen as a victim. */
   final CompletableFuture<Void> granted = new CompletableFuture<>();
 
   /** Whether it must fail to end a deadlock. */
   volatile boolean isVictim;
+
+  /** Whether it passes earlier waiters, because keeping its place would be a deadlock. */
+  boolean overtakes;
 
   /** Null if it keeps its place in the line. */
   @Nullable Yielding yielding;
@@ -34,5 +39,22 @@ final class Waiter {
   /** The modes that later requests must not conflict with. */
   int reservedModes() {
     return yielding != null && yielding.isAside() ? 0 : mode.bit();
+  }
+
+  LockInfo info() {
+    List<Long> sessions =
+        queue.before(this, earlier -> true).stream()
+            .map(LockHolder::sessionId)
+            .distinct()
+            .sorted()
+            .toList();
+    return new LockInfo(
+        holder.sessionId(),
+        queue.claim().kind(),
+        queue.claim().listedId(),
+        mode,
+        false,
+        startMillis,
+        sessions);
   }
 }

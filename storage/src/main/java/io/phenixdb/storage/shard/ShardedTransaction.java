@@ -368,6 +368,16 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public int markLocks() {
+    return branches.markLocks();
+  }
+
+  @Override
+  public void releaseLocks(int mark) {
+    branches.releaseLocks(mark);
+  }
+
+  @Override
   public Participant participant(Supplier<Participant> first) {
     return branches.participant(first);
   }

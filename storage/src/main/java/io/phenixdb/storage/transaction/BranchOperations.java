@@ -166,4 +166,15 @@ public interface BranchOperations {
   /** Checks the deferred constraints. */
   @MethodId(200418728)
   void checkDeferred();
+
+  /** As {@link Transaction#markLocks}, with the coordinator's number. */
+  @Pipelined
+  @Since(1)
+  @MethodId(1208)
+  default void markLocks(int mark) {}
+
+  /** As {@link Transaction#releaseLocks}. An older node keeps them until the transaction ends. */
+  @Since(1)
+  @MethodId(1209)
+  default void releaseLocks(int mark) {}
 }

@@ -59,6 +59,7 @@ public final class Branches {
   private Settings settings;
   private long id;
   private boolean ended;
+  private int lockMarks;
 
   /**
    * What kind of transaction it is.
@@ -187,7 +188,15 @@ public final class Branches {
             Snapshot.of(snapshot),
             settings);
     try {
-      access.forEach(missing, shard -> byShard.put(shard, access.begin(shard, start, this)));
+      access.forEach(
+          missing,
+          shard -> {
+            Branch branch = access.begin(shard, start, this);
+            byShard.put(shard, branch);
+            if (lockMarks > 0) {
+              branch.operations().markLocks(lockMarks);
+            }
+          });
     } finally {
       begun = List.copyOf(byShard.values());
     }
@@ -362,6 +371,18 @@ public final class Branches {
     });
     marks.tailMap(position, false).clear();
     participation.rollbackTo(position);
+  }
+
+  /** As {@link Transaction#markLocks}. */
+  public int markLocks() {
+    lockMarks++;
+    unlessLost(branch -> branch.operations().markLocks(lockMarks));
+    return lockMarks;
+  }
+
+  /** As {@link Transaction#releaseLocks}. */
+  public void releaseLocks(int mark) {
+    unlessLost(branch -> branch.operations().releaseLocks(mark));
   }
 
   /** As {@link Transaction#participant}. */

@@ -88,6 +88,7 @@ final class EngineTransaction implements Transaction, RowSource {
   private @Nullable PendingDefinitions definitions;
   private boolean branch;
   private boolean ended;
+  private int lockMarks;
 
   /** What a transaction is begun with. */
   record Options(long id, IsolationLevel isolation, boolean readOnly, boolean recorded) {}
@@ -237,6 +238,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void setSession(long sessionId) {
     traces.setSession(sessionId);
+    locks.setSession(sessionId);
   }
 
   ReadTraces traces() {
@@ -768,6 +770,18 @@ final class EngineTransaction implements Transaction, RowSource {
     readers.clear();
     privateIndexes.close();
     participation.rollbackTo(position);
+  }
+
+  @Override
+  public int markLocks() {
+    locks.markSavepoint(++lockMarks);
+    return lockMarks;
+  }
+
+  @Override
+  public void releaseLocks(int mark) {
+    locks.releaseSince(mark);
+    schemaLocks.forget();
   }
 
   @Override

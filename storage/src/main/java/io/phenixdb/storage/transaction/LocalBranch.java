@@ -302,4 +302,14 @@ public final class LocalBranch implements Branch, BranchOperations {
   public void checkDeferred() {
     local.checkDeferred();
   }
+
+  @Override
+  public void markLocks(int mark) {
+    local.locks().markSavepoint(mark);
+  }
+
+  @Override
+  public void releaseLocks(int mark) {
+    local.releaseLocks(mark);
+  }
 }

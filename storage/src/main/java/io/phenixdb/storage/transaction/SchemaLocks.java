@@ -110,4 +110,10 @@ final class SchemaLocks {
     rules().requireCurrent(claim, strength, transaction.snapshotTimestamp());
     transaction.locks().unwritten().add(claim, strength);
   }
+
+  /** Some of its locks have been released. */
+  void forget() {
+    written = NO_TABLES;
+    lastShared = 0;
+  }
 }

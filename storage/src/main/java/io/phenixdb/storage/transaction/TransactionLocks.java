@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * against it. What is locked without being written is noted besides, for the commit to check.
  */
 final class TransactionLocks {
-  /** The bits of a claim's table id that name the shard, since row ids repeat in each. */
-  private static final int SHARD_SHIFT = 48;
 
   /** Background work tries again later, so that it blocks neither checkpoints nor a shutdown. */
   private static final LockWait REFUSING =
@@ -40,6 +39,7 @@ final class TransactionLocks {
   private LockWait wait = LockWait.SLEEPING;
   private @Nullable Object caller;
   private boolean single;
+  private long sessionId;
   private @Nullable LockHolder holder;
 
   TransactionLocks(LockTable table) {
@@ -52,7 +52,7 @@ final class TransactionLocks {
   TransactionLocks(TransactionLocks owner, int shard) {
     this.table = owner.table;
     this.owner = owner;
-    this.shardBits = (long) shard << SHARD_SHIFT;
+    this.shardBits = (long) shard << Claim.SHARD_SHIFT;
   }
 
   /**
@@ -69,11 +69,28 @@ final class TransactionLocks {
     }
   }
 
+  void setSession(long id) {
+    owner.sessionId = id;
+  }
+
+  /** Makes the locks that it takes from now on belong to a savepoint. */
+  void markSavepoint(int number) {
+    holder().markSavepoint(number);
+    unwritten.markSavepoint(number);
+  }
+
+  /** As {@link Transaction#releaseLocks}. */
+  void releaseSince(int savepoint) {
+    unwritten.removeSince(savepoint);
+    table.releaseSince(savepoint, holder());
+  }
+
   private LockHolder holder() {
     LockHolder known = owner.holder;
     if (known == null) {
       Object driving = owner.caller;
       known = new LockHolder(driving == null ? Thread.currentThread() : driving);
+      known.setSession(owner.sessionId);
       owner.holder = known;
     }
     return known;
@@ -85,7 +102,7 @@ final class TransactionLocks {
   }
 
   private boolean isOfShard(Claim claim) {
-    return claim.tableId() >>> SHARD_SHIFT == shardBits >>> SHARD_SHIFT;
+    return claim.tableId() >>> Claim.SHARD_SHIFT == shardBits >>> Claim.SHARD_SHIFT;
   }
 
   /** Locks committed rows for writing. */
@@ -206,6 +223,7 @@ final class TransactionLocks {
   /** Lets those who wait for rows of this transaction wait for their new versions. */
   void handDown(Successors successors) {
     if (owner.holder instanceof LockHolder known) {
+      known.setSession(0); // Its end no longer depends on its session, which may go on first.
       table.handDown(
           known, claim -> isOfShard(claim) ? successors.applyAsLong(translated(claim)) : 0);
     }

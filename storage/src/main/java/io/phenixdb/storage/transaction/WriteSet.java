@@ -146,7 +146,22 @@ final class WriteSet {
       operations.set(catalogPositions[i], replayed.get(i));
     }
     base = newer;
+    forgetRolledBackTables();
     catalog = current;
+  }
+
+  /** Their locks may have been released, and their definitions changed since. */
+  private void forgetRolledBackTables() {
+    for (TableWriteSet own : List.copyOf(tables)) {
+      if (own.untouched()
+          && operations.stream()
+              .noneMatch(step ->
+                  (step instanceof Operation.Inserted inserted && inserted.table() == own)
+                      || (step instanceof Operation.Ended ended && ended.table() == own))) {
+        own.releaseMemory();
+        tables.remove(own);
+      }
+    }
   }
 
   private Operation.CatalogChanged changeAt(int number) {

@@ -4,6 +4,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.storage.engine.LockInfo;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about sessions: what others do, users see of their own sessions alone. */
@@ -25,9 +27,11 @@ final class ActivityRows {
   }
 
   private void activity(CatalogRows rows, String database, SessionRegistry registry) {
+    Map<Long, LockInfo> waits = registry.locks().waits();
     for (SessionInfo session : registry.sessions()) {
       StatementActivity running = session.running().stream().findFirst().orElse(null);
       boolean shown = isShown(session);
+      LockInfo wait = shown ? waits.get(session.id()) : null;
       rows.add(
           "datid",
           ServerRows.databaseOid(database, context),
@@ -47,6 +51,10 @@ final class ActivityRows {
           shown ? micros(session.transactionMillis()) : null,
           "query_start",
           shown && running != null ? micros(running.startedMillis()) : null,
+          "wait_event_type",
+          wait == null ? null : "Lock",
+          "wait_event",
+          wait == null ? null : LockRows.type(wait),
           "state",
           shown ? state(session, running) : null,
           "query",
@@ -70,56 +78,5 @@ final class ActivityRows {
 
   private static @Nullable Long micros(long millis) {
     return millis == 0 ? null : Long.valueOf(millis * 1000);
-  }
-
-  /**
-   * Advisory locks, and the lock that each transaction has on itself; those of rows and tables are
-   * not listed.
-   */
-  void locks(CatalogRows rows) {
-    sessions
-        .locks()
-        .requests()
-        .forEach((request, granted) ->
-            rows.add(
-                "locktype",
-                "advisory",
-                "database",
-                ServerRows.databaseOid(context.catalogName(), context),
-                "classid",
-                request.key().number() >>> Integer.SIZE,
-                "objid",
-                Integer.toUnsignedLong((int) request.key().number()),
-                "objsubid",
-                request.key().pair() ? 2 : 1,
-                "virtualtransaction",
-                request.sessionId() + "/1",
-                "pid",
-                request.sessionId(),
-                "mode",
-                request.shared() ? "ShareLock" : "ExclusiveLock",
-                "granted",
-                granted,
-                "fastpath",
-                false));
-    for (SessionInfo session : sessions.sessions()) {
-      if (session.inTransaction()) {
-        rows.add(
-            "locktype",
-            "virtualxid",
-            "virtualxid",
-            session.id() + "/1",
-            "virtualtransaction",
-            session.id() + "/1",
-            "pid",
-            session.id(),
-            "mode",
-            "ExclusiveLock",
-            "granted",
-            true,
-            "fastpath",
-            true);
-      }
-    }
   }
 }

@@ -182,7 +182,7 @@ public final class PostgresCatalog {
       case "pg_stat_statements" -> new StatementRows(objects, statements, context)::statements;
       case "pg_stat_statements_info" -> new StatementRows(objects, statements, context)::info;
       case "pg_stat_replication" -> new ReplicationRows(engine, context)::replication;
-      case "pg_locks" -> new ActivityRows(objects, sessions, context)::locks;
+      case "pg_locks" -> new LockRows(sessions, context)::locks;
       case "pg_stat_user_tables", "pg_stat_all_tables" -> rows::tableStatistics;
       case "pg_statio_user_tables", "pg_statio_all_tables" -> rows::tableInput;
       case "pg_stat_user_indexes" -> rows::indexStatistics;

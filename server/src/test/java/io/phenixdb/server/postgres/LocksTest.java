@@ -1,0 +1,159 @@
+package io.phenixdb.server.postgres;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.phenixdb.server.postgres.Clients.Client;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deadlocks, savepoints and monitoring, for all kinds of locks. */
+@Timeout(120)
+class LocksTest {
+  private final Clients clients = new Clients();
+  private final Client a = clients.connect();
+  private final Client b = clients.connect();
+  private final Client c = clients.connect();
+
+  @BeforeEach
+  void fill() {
+    c.run(
+        "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0), (3, 0)");
+  }
+
+  @AfterEach
+  void close() {
+    clients.close();
+  }
+
+  private static final String BUSY = "error 55P03";
+  private static final String PID = "SELECT pg_backend_pid()";
+
+  /** Statements that conflict with themselves, with their wait event and what they wait for. */
+  static Stream<Arguments> locks() {
+    return Stream.of(0, 2)
+        .flatMap(shards ->
+            Stream.of(
+                Arguments.of(
+                    shards, "UPDATE t SET n = 1 WHERE id = 1", "tuple", "a row of table main.t"),
+                Arguments.of(
+                    shards, "INSERT INTO t VALUES (9, 0)", "tuple", "a key of table main.t"),
+                Arguments.of(shards, "LOCK t", "relation", "table main.t in ACCESS EXCLUSIVE mode"),
+                Arguments.of(shards, "CREATE SCHEMA s", "object", "the name of an object"),
+                Arguments.of(
+                    shards, "SELECT pg_advisory_xact_lock(0)", "advisory", "advisory lock 0")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("locks")
+  void aWaitIsVisibleAndEndsWithTheSavepoint(int shards, String lock, String event, String what) {
+    clients.distribute(shards, "t");
+    String holder = a.ask(PID);
+    String waiter = b.ask(PID);
+    a.run("BEGIN; SAVEPOINT s; SAVEPOINT nested; " + lock + "; RELEASE nested");
+    assertEquals(
+        "ERROR: the statement waited longer than lock_timeout (1 ms) for "
+            + what
+            + ", blocked by session "
+            + holder,
+        b.message("BEGIN; SET LOCAL lock_timeout = 1; " + lock));
+    var wait = b.waits("ROLLBACK; BEGIN; " + lock);
+    assertEquals(
+        waiter + "|" + event + "|{" + holder + "}",
+        c.ask(
+            "SELECT pid, wait_event, pg_blocking_pids(pid) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"));
+    assertEquals(
+        waiter + "|" + event, c.ask("SELECT pid, locktype FROM pg_locks WHERE NOT granted"));
+    assertEquals(
+        what + "|" + holder,
+        c.ask("SELECT waiting_for, blocked_by FROM sys.sessions WHERE waiting_since IS NOT NULL"));
+    a.run("ROLLBACK TO s");
+    assertEquals("", wait.join());
+    b.run("COMMIT");
+    a.run("UPDATE t SET n = 5; COMMIT");
+    assertEquals("", c.ask("SELECT * FROM pg_locks WHERE pid IS DISTINCT FROM pg_backend_pid()"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("locks")
+  void aDeadlockWithAnAdvisoryLockIsDetected(int shards, String lock) {
+    clients.distribute(shards, "t");
+    a.run("BEGIN; " + lock);
+    var wait = b.waits("BEGIN; SELECT pg_advisory_lock(1, 2); " + lock);
+    assertEquals("error 40001", a.ask("SELECT pg_advisory_lock_shared(1, 2)"));
+    assertFalse(wait.join().startsWith("error"));
+
+    b.run("ROLLBACK");
+    wait = a.waits("ROLLBACK; BEGIN; " + lock + "; SELECT pg_advisory_lock(1, 2)");
+    assertEquals("error 40001", b.ask("BEGIN; " + lock));
+    b.run("ROLLBACK; SELECT pg_advisory_unlock_all()");
+    assertFalse(wait.join().startsWith("error"));
+  }
+
+  @Test
+  void aCycleThroughTheOrderOfAQueueNeedsNoVictim() {
+    a.run("BEGIN; LOCK t IN SHARE MODE");
+    var exclusive = b.waits("BEGIN; LOCK t; COMMIT");
+    c.run("BEGIN; SELECT pg_advisory_xact_lock(1)");
+    var shared = c.waits("LOCK t IN SHARE MODE; COMMIT");
+    a.run("SELECT pg_advisory_xact_lock(1); COMMIT");
+    assertEquals("", shared.join() + exclusive.join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void earlierAndWeakerLocksSurviveARollback(int shards) {
+    c.run("INSERT INTO t SELECT generate_series(4, 6000), 0");
+    clients.distribute(shards, "t");
+    a.run("BEGIN; SELECT n FROM t WHERE id = 1 FOR SHARE; SELECT n FROM t WHERE id = 2 FOR UPDATE");
+    a.run(
+        "SELECT n FROM t WHERE id > 4000 FOR UPDATE; SAVEPOINT s; DELETE FROM t; LOCK t; ROLLBACK TO s");
+    assertEquals("1", b.ask("SELECT id FROM t WHERE id = 1 FOR SHARE NOWAIT"));
+    assertEquals(3998, b.ask("SELECT id FROM t FOR UPDATE SKIP LOCKED").split(";", -1).length);
+    assertEquals(BUSY, b.ask("BEGIN; LOCK t NOWAIT"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aFailedTransactionKeepsOnlyTheLocksBeforeItsSavepoint(int shards) {
+    clients.distribute(shards, "t");
+    a.run("BEGIN; DELETE FROM t WHERE id = 1; SAVEPOINT s; DELETE FROM t");
+    assertEquals("error 42P01", a.ask("TABLE missing"));
+    assertEquals("2;3", b.ask("SELECT id FROM t ORDER BY id FOR UPDATE SKIP LOCKED"));
+    assertEquals("error 22012", a.ask("ROLLBACK TO s; RELEASE s; SELECT 1 / 0"));
+    assertEquals("3", b.ask("BEGIN; LOCK t NOWAIT; SELECT count(*) FROM t"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void anExceptionBlockReleasesItsLocks(int shards) {
+    clients.distribute(shards, "t");
+    a.run(
+        "BEGIN; DO 'BEGIN UPDATE t SET n = 1; PERFORM 1 / 0; EXCEPTION WHEN others THEN NULL; END'");
+    b.run("BEGIN; LOCK t NOWAIT; ALTER TABLE t ADD x int DEFAULT 7; COMMIT");
+    a.run("UPDATE t SET n = x");
+    assertEquals(
+        "RowExclusiveLock",
+        c.ask("SELECT DISTINCT mode FROM pg_locks WHERE relation = 't'::regclass"));
+    assertEquals("21", a.ask("COMMIT; SELECT sum(n) FROM t"));
+  }
+
+  @Test
+  void aStatementThatRunsAgainKeepsItsAdvisoryLock() {
+    a.run("BEGIN; UPDATE t SET n = 1");
+    var update =
+        b.waits(
+            "BEGIN; UPDATE t SET n = n + 1 WHERE id = 1 AND pg_try_advisory_xact_lock(7); COMMIT");
+    var next = c.waits("BEGIN; SELECT pg_advisory_xact_lock(7); SELECT n FROM t WHERE id = 1");
+    a.run("COMMIT");
+    assertEquals("", update.join());
+    assertEquals(";2", next.join());
+  }
+}
