@@ -59,7 +59,11 @@ final class TransactionCommands {
             || !(context.engine().mayWrite() || context.engine().writesOnEveryNode());
     if (!onlyReads || !lock.mode().isIntention()) {
       for (TableDefinition table : lock.tables()) {
-        context.transaction().lock(table, lock.mode(), lock.atOnce());
+        if (lock.explicit()) {
+          context.transaction().lockExplicitly(table, lock.mode(), lock.atOnce());
+        } else {
+          context.transaction().lock(table, lock.mode(), lock.atOnce());
+        }
       }
     }
     return Outcome.DONE;

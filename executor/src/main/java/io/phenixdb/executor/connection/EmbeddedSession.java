@@ -104,9 +104,7 @@ public final class EmbeddedSession implements TransactionalSession {
     this.lockWaits = new SessionLockWaits(id, settings, services);
     this.locks =
         new SessionLocks(
-            () -> services.engine().advisoryLocks(id),
-            release -> transactions.onEnd(() -> transactions.kept().release(release)),
-            lockWaits::ofRunning);
+            () -> services.engine().advisoryLocks(id), transactions.kept(), lockWaits::ofRunning);
     locks.refuseWhile(services.engine()::defersToLeader);
     locks.confirmBy(leader::confirmState);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);

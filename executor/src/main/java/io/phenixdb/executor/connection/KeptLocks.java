@@ -1,17 +1,25 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The locks of a statement that has lost a race, kept for its next run. Confined to the session.
  */
-final class KeptLocks {
+final class KeptLocks implements SessionLocks.Ending {
+  private final Consumer<Runnable> atEnd;
   private final List<Runnable> advisory = new ArrayList<>();
   private @Nullable Transaction transaction;
   private boolean keeping;
+
+  /** None yet; {@code atEnd} takes the steps for the end or the undoing of what runs now. */
+  KeptLocks(Consumer<Runnable> atEnd) {
+    this.atEnd = atEnd;
+  }
 
   /** Keeps the transaction of a single statement. */
   void keep(Transaction own) {
@@ -35,13 +43,25 @@ final class KeptLocks {
     }
   }
 
-  /** Releases an advisory lock now, or later if it is to be kept. */
-  void release(Runnable release) {
-    if (keeping) {
-      advisory.add(release);
-    } else {
-      release.run();
-    }
+  @Override
+  public void onRelease(Runnable step) {
+    atEnd.accept(() -> {
+      if (keeping) {
+        advisory.add(step);
+      } else {
+        step.run();
+      }
+    });
+  }
+
+  @Override
+  public void onRerun(Runnable step, Runnable last) {
+    atEnd.accept(() -> {
+      if (keeping) {
+        step.run();
+        advisory.add(last);
+      }
+    });
   }
 
   void releaseAll() {

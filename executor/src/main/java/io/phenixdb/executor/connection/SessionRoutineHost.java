@@ -74,7 +74,7 @@ final class SessionRoutineHost implements RoutineHost {
     }
     // In a routine, LOCK TABLE needs no transaction block.
     Command command =
-        planned instanceof Command.LockTables lock
+        planned instanceof Command.LockTables lock && !session.inTransaction()
             ? new Command.LockTables(lock.tables(), lock.mode(), lock.atOnce(), false)
             : (Command) planned;
     if (command instanceof Command.SetLocal set && !session.inTransaction()) {

@@ -283,13 +283,14 @@ final class StatementExecutor {
                 && !transactions.readOnly()
                 && (services.engine().mayWrite() || services.engine().writesOnEveryNode()));
     StatementUnit unit = transactions.begin(writes, plan.needsSnapshot());
-    if (writes) {
+    // Even a statement that does not write may wait for a sequence.
+    if (!(plan.body() instanceof QueryBody query) || query.effective()) {
       unit.transaction()
           .setCaller(
               Caller.current(),
               session.lockWaits().ofWriter(cancellation, turn),
               transactions.eachCommits());
-      if (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan)) {
+      if (writes && (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan))) {
         lockAhead(plan, unit);
       }
     }

@@ -42,7 +42,7 @@ final class TransactionScope {
   /** Counts statements and savepoint calls, to tell whether a statement is the latest. */
   private long calls;
 
-  private final KeptLocks kept = new KeptLocks();
+  private final KeptLocks kept = new KeptLocks(this::onEnd);
 
   /** The positions at which the running statement and its blocks that handle errors began. */
   private final List<Integer> statementMarks = new ArrayList<>();

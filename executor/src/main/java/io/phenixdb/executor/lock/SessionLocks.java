@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The advisory locks of one session. Confined to the session. */
 public final class SessionLocks {
   private final Supplier<AdvisoryLocks> holders;
-  private final Consumer<Runnable> atTransactionEnd;
+  private final Ending ending;
   private final Function<Runnable, LockWait> waits;
   private @Nullable AdvisoryLocks locks;
   private BooleanSupplier elsewhere = () -> false;
@@ -32,17 +31,23 @@ public final class SessionLocks {
   /** The same with the holds of its transaction. */
   private final Map<AdvisoryLocks.Request, Integer> all = new HashMap<>();
 
-  /**
-   * No locks yet.
-   *
-   * @param atTransactionEnd takes what is to be done when the transaction ends
-   */
+  /** The holds that an earlier run of the statement took, and that its next run must not add to. */
+  private final Map<AdvisoryLocks.Request, Integer> takenBefore = new HashMap<>();
+
+  /** Tells the locks what becomes of the running statement and its transaction. */
+  public interface Ending {
+    /** Has a step taken when the transaction releases its locks. */
+    void onRelease(Runnable step);
+
+    /** Has a step taken if the statement is undone to run again, and another at its end then. */
+    default void onRerun(Runnable step, Runnable atEnd) {}
+  }
+
+  /** No locks yet. */
   public SessionLocks(
-      Supplier<AdvisoryLocks> holders,
-      Consumer<Runnable> atTransactionEnd,
-      Function<Runnable, LockWait> waits) {
+      Supplier<AdvisoryLocks> holders, Ending ending, Function<Runnable, LockWait> waits) {
     this.holders = holders;
-    this.atTransactionEnd = atTransactionEnd;
+    this.ending = ending;
     this.waits = waits;
   }
 
@@ -71,6 +76,11 @@ public final class SessionLocks {
           SqlState.READ_ONLY_TRANSACTION,
           "advisory locks are kept by the leader; connect to the one that sys.nodes names, or start the nodes with --forward-writes");
     }
+    if (!ofTransaction && held.containsKey(request) && takenBefore.getOrDefault(request, 0) > 0) {
+      takenBefore.merge(request, -1, Integer::sum);
+      noteForRerun(request, 1);
+      return true;
+    }
     if (locks == null || all.isEmpty()) {
       locks = holders.get(); // The database may have been reopened.
     }
@@ -81,9 +91,10 @@ public final class SessionLocks {
     all.merge(request, 1, Integer::sum);
     holds.incrementAndGet();
     if (ofTransaction) {
-      atTransactionEnd.accept(() -> drop(request));
+      ending.onRelease(() -> drop(request));
     } else {
       held.merge(request, 1, Integer::sum);
+      noteForRerun(request, 1);
     }
     leaderCheck.run();
     return true;
@@ -95,8 +106,13 @@ public final class SessionLocks {
       return false;
     }
     held.computeIfPresent(request, (same, count) -> count == 1 ? null : count - 1);
+    noteForRerun(request, -1);
     drop(request);
     return true;
+  }
+
+  private void noteForRerun(AdvisoryLocks.Request request, int change) {
+    ending.onRerun(() -> takenBefore.merge(request, change, Integer::sum), takenBefore::clear);
   }
 
   /** Gives back all holds of the session. */

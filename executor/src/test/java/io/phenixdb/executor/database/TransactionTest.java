@@ -196,32 +196,34 @@ class TransactionTest {
   }
 
   @Test
-  void ofTwoWhoLockATableTheFirstToCommitWins() {
+  void aTableLockHoldsAgainstTheOtherConnectionOfItsThread() {
     run(session, "BEGIN");
     run(other, "BEGIN");
     run(session, "LOCK TABLE account IN EXCLUSIVE MODE");
     assertState(SqlState.LOCK_NOT_AVAILABLE, () -> run(other, "LOCK account IN SHARE MODE NOWAIT"));
-    run(other, "LOCK account");
-    run(session, "INSERT INTO account SELECT 10, SUM(balance) FROM account");
-    run(other, "INSERT INTO account SELECT 11, SUM(balance) FROM account");
+    assertState(SqlState.LOCK_NOT_AVAILABLE, () -> run(other, "LOCK account"));
+    run(session, "INSERT INTO account VALUES (10, 5)");
     run(session, "COMMIT");
-    assertState(SqlState.SERIALIZATION_FAILURE, () -> run(other, "COMMIT"));
+    run(other, "ROLLBACK");
+    assertEquals(5, balance(other, 10));
   }
 
   @Test
   void aTableLockedForSharingIsWrittenByNobodyElse() {
     run(session, "CREATE TABLE total (t INT)");
-    for (boolean writerFirst : new boolean[] {true, false}) {
-      run(session, "BEGIN");
-      run(other, "BEGIN");
-      run(session, "LOCK TABLE account IN SHARE MODE");
-      run(session, "INSERT INTO total SELECT SUM(balance) FROM account");
-      run(other, "INSERT INTO account VALUES (10, 5)");
-      run(writerFirst ? other : session, "COMMIT");
-      assertState(
-          SqlState.SERIALIZATION_FAILURE, () -> run(writerFirst ? session : other, "COMMIT"));
-      run(session, "DELETE FROM account WHERE id = 10");
-    }
+    run(session, "BEGIN");
+    run(session, "LOCK TABLE account IN SHARE MODE");
+    run(session, "INSERT INTO total SELECT SUM(balance) FROM account");
+    assertState(
+        SqlState.LOCK_NOT_AVAILABLE, () -> run(other, "INSERT INTO account VALUES (10, 5)"));
+    run(session, "COMMIT");
+
+    run(other, "BEGIN");
+    run(other, "INSERT INTO account VALUES (10, 5)");
+    run(session, "BEGIN");
+    assertState(
+        SqlState.LOCK_NOT_AVAILABLE, () -> run(session, "LOCK TABLE account IN SHARE MODE"));
+    run(other, "COMMIT");
   }
 
   @Test

@@ -166,8 +166,13 @@ record TargetTable(
     }
     String schema = name.isSimple() ? context.schema() : name.names.getFirst();
     return SystemTableDefinitions.find(schema, CatalogNames.last(name)) != null
+            || (name.isSimple()
+                && SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, name.getSimple())
+                    != null)
         ? StatementErrors.at(
-            name, SqlState.FEATURE_NOT_SUPPORTED, "the system table " + text + " cannot be changed")
+            name,
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "the system table " + text + " cannot be changed or locked")
         : StatementErrors.at(
             name, SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
   }

@@ -156,4 +156,45 @@ class LocksTest {
     assertEquals("", update.join());
     assertEquals(";2", next.join());
   }
+
+  @Test
+  void aStatementThatRunsAgainTakesASessionLockOnce() {
+    a.run("BEGIN; UPDATE t SET n = 1");
+    var update =
+        b.waits("UPDATE t SET n = CASE WHEN pg_try_advisory_lock(id) THEN 2 END WHERE id = 1");
+    a.run("COMMIT");
+    assertEquals("", update.join());
+    assertEquals("t;f", b.ask("SELECT pg_advisory_unlock(1); SELECT pg_advisory_unlock(1)"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void nextvalWaitsForARestart(int shards) {
+    clients.distribute(shards);
+    a.run("CREATE SEQUENCE s");
+    a.run("BEGIN; ALTER SEQUENCE s RESTART WITH 5");
+    c.run("SET lock_timeout = 1");
+    assertEquals(BUSY, c.ask("SELECT nextval('s')"));
+    var next = b.waits("SELECT nextval('s')");
+    assertEquals("5", a.ask("SELECT nextval('s'); COMMIT"));
+    assertEquals("6", next.join());
+  }
+
+  @Test
+  void theRowsOfTheCatalogCannotBeLocked() {
+    assertEquals("error 0A000", a.ask("SELECT relname FROM pg_class FOR UPDATE"));
+  }
+
+  @Test
+  void onlyItsUserSeesTheWaitEventOfASession() {
+    c.run("CREATE ROLE outsider; SET ROLE outsider");
+    a.run("SELECT pg_advisory_lock(1)");
+    var wait = b.waits("SELECT pg_advisory_lock(1)");
+    assertEquals(
+        "0;1",
+        c.ask(
+            "SELECT count(wait_event) FROM pg_stat_activity; SELECT count(*) FROM pg_locks WHERE NOT granted"));
+    a.run("SELECT pg_advisory_unlock(1)");
+    assertEquals("", wait.join());
+  }
 }

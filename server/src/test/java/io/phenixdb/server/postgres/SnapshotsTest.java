@@ -1,6 +1,7 @@
 package io.phenixdb.server.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.phenixdb.server.postgres.Clients.Client;
 import org.junit.jupiter.api.AfterEach;
@@ -134,5 +135,16 @@ class SnapshotsTest {
     a.run("COMMIT");
     assertEquals("done", call.join());
     assertEquals("0", c.ask("SELECT count(*) FROM t WHERE x IS DISTINCT FROM 7"));
+  }
+
+  @Test
+  void readCommittedHoldsNoSnapshotBetweenQueries() {
+    a.run("BEGIN; SELECT * FROM t");
+    long before = clients.server.database().engine().metrics().oldestSnapshotTimestamp();
+    b.run("DELETE FROM t");
+    while (clients.server.database().engine().metrics().oldestSnapshotTimestamp() <= before) {
+      assertFalse(Thread.interrupted(), "the snapshot is still held");
+    }
+    assertEquals("0", a.ask("SELECT count(*) FROM t"));
   }
 }

@@ -348,6 +348,15 @@ public interface Transaction extends AutoCloseable {
   @MethodId(1001)
   void lock(TableDefinition table, LockMode mode, boolean atOnce);
 
+  /** The same for LOCK TABLE, which also holds against other transactions of the same caller. */
+  @Since(1)
+  @MethodId(1211)
+  default void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce) {
+    if (mode.blocksWriters()) {
+      lock(table, mode == LockMode.SHARE ? LockStrength.SHARED : LockStrength.EXCLUSIVE, atOnce);
+    }
+  }
+
   /**
    * Keeps others from changing or dropping a catalog object that a new definition reads. Raises
    * 40001 if they have done so since the snapshot.

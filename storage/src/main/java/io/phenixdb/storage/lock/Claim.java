@@ -103,4 +103,9 @@ public record Claim(long tableId, long rowId) {
   long listedId() {
     return tableId > CATALOG ? tableId & ((1L << SHARD_SHIFT) - 1) : rowId;
   }
+
+  /** The position of a sequence, which a restart changes at its commit. */
+  public static Claim ofSequence(long sequenceId) {
+    return ofKey(CATALOG, sequenceId);
+  }
 }

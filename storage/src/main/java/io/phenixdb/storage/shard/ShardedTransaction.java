@@ -279,6 +279,16 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce) {
+    on(0).lockExplicitly(table, mode, atOnce);
+    if (mode.blocksWriters()) {
+      Arrays.stream(routing.relyingOn(table).shards())
+          .filter(shard -> shard != 0)
+          .forEach(shard -> on(shard).lockExplicitly(table, mode, atOnce));
+    }
+  }
+
+  @Override
   public void dependOn(long objectId) {
     branches.home().dependOn(objectId);
   }

@@ -639,6 +639,12 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   @Override
+  public void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce) {
+    checkWritable();
+    schemaLocks.lockExplicitly(table, mode, atOnce);
+  }
+
+  @Override
   public void dependOn(long objectId) {
     checkWritable();
     schemaLocks.lockObject(Claim.ofObject(objectId), LockStrength.SHARED);
@@ -705,6 +711,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
     checkActive();
+    locks.await(Claim.ofSequence(sequenceId)); // After a restart the values would come again.
     long first = sequence(sequenceId).take(count);
     awaitCeilings();
     return first;
@@ -746,6 +753,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void restartSequence(long sequenceId, long value) {
     checkWritable();
+    locks.takeWhole(Claim.ofSequence(sequenceId), LockMode.ACCESS_EXCLUSIVE, false);
     sequences.restart(sequenceId, value);
   }
 

@@ -111,6 +111,12 @@ final class SchemaLocks {
     transaction.locks().unwritten().add(claim, strength);
   }
 
+  /** As {@link Transaction#lockExplicitly}. */
+  void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce) {
+    boolean held = transaction.locks().takeWholeExplicitly(Claim.ofTable(table.id()), mode, atOnce);
+    lock(table, mode, !held);
+  }
+
   /** Some of its locks have been released. */
   void forget() {
     written = NO_TABLES;

@@ -130,6 +130,17 @@ final class TransactionLocks {
     }
   }
 
+  /** The same for LOCK TABLE. Returns false if it must not wait, and the lock is busy. */
+  boolean takeWholeExplicitly(Claim claim, LockMode mode, boolean atOnce) {
+    if (!atOnce) {
+      table.takeExplicit(claim, holder(), mode, owner.wait);
+    } else if (!tryTakeWhole(claim, mode)) {
+      return false;
+    }
+    holder().markExplicit(claim);
+    return true;
+  }
+
   /** The same if the lock is free. */
   boolean tryTakeWhole(Claim claim, LockMode mode) {
     return table.tryTake(claim, holder(), mode);
