@@ -41,6 +41,7 @@ public final class LockTable {
   private enum Request {
     PLAIN,
     YIELDING,
+    TENTATIVE,
     EXPLICIT,
     INSTANT
   }
@@ -133,6 +134,43 @@ public final class LockTable {
     return granted;
   }
 
+  /** Returns false if the wait has taken too long, or would be part of a deadlock. */
+  boolean takeTentatively(
+      Claim claim, LockHolder holder, LockMode mode, LockWait wait, long millis) {
+    LockWait limited =
+        granted -> {
+          Waiter waiter = holder.waiting;
+          if (waiter != null) {
+            after(millis, () -> withdraw(waiter));
+          }
+          wait.await(granted);
+        };
+    try {
+      take(claim, holder, mode, limited, Request.TENTATIVE);
+      return true;
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.DEADLOCK_DETECTED) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void withdraw(Waiter waiter) {
+    mutex.lock();
+    try {
+      if (waiter.holder.waiting != waiter
+          || holds(waiter.queue.claim(), waiter.holder, waiter.mode)) {
+        return;
+      }
+      waiter.isVictim = true;
+      waits.remove(waiter);
+    } finally {
+      mutex.unlock();
+    }
+    tell(List.of(waiter));
+  }
+
   private boolean take(
       Claim claim, LockHolder holder, LockMode mode, LockWait wait, Request request) {
     boolean instant = request == Request.INSTANT;
@@ -149,6 +187,7 @@ public final class LockTable {
         return true;
       }
       waiter = new Waiter(holder, mode, queue);
+      waiter.isTentative = request == Request.TENTATIVE;
       WaitForGraph.Obstacles obstacles = waits.obstacles(waiter);
       if (obstacles.ownCaller() && !waitsForOwnCaller(claim, waiter, wait, request)) {
         return false;
@@ -158,13 +197,15 @@ public final class LockTable {
         WaitForGraph.Obstacles holders = waits.holdersInTheWay(waiter);
         if (holders.cycles().isEmpty() && !holders.ownCaller()) {
           overtaking = holders.reached();
+        } else if (waiter.isTentative) {
+          throw deadlock();
         } else {
           breakCycles(obstacles.cycles(), holder);
           woken.addAll(obstacles.cycles());
         }
       }
       if (request == Request.YIELDING) {
-        waiter.yielding = new Yielding(millis -> stepAsideAfter(millis, waiter));
+        waiter.yielding = new Yielding(millis -> after(millis, () -> stepAside(waiter)));
       }
       queue.enqueue(waiter);
       waits.add(waiter);
@@ -216,9 +257,8 @@ public final class LockTable {
         "the statement would wait for a lock that its own thread holds on another connection; end that transaction first, or set lock_timeout");
   }
 
-  private void stepAsideAfter(long millis, Waiter waiter) {
-    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(() -> stepAside(waiter));
+  private static void after(long millis, Runnable step) {
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(step);
   }
 
   private void stepAside(Waiter waiter) {
@@ -262,14 +302,16 @@ public final class LockTable {
    */
   private void breakCycles(Set<Waiter> cycles, LockHolder holder) {
     for (Waiter other : cycles) {
-      if (!losses.outranks(holder, other.holder)) {
+      if (!other.isTentative && !losses.outranks(holder, other.holder)) {
         losses.add(holder);
         throw deadlock();
       }
     }
     for (Waiter victim : cycles) {
       victim.isVictim = true;
-      losses.add(victim.holder);
+      if (!victim.isTentative) {
+        losses.add(victim.holder);
+      }
       waits.remove(victim);
     }
   }
@@ -390,6 +432,11 @@ public final class LockTable {
     if (entries.release(claim, holder) instanceof LockQueue queue) {
       leave(queue, holder, ALL_MODES);
     }
+  }
+
+  /** Whether a request would give a transaction nothing new. */
+  boolean holds(Claim claim, LockHolder holder, LockMode mode) {
+    return entries.holds(claim, holder, mode);
   }
 
   /** Releases one mode. Only a queue can have several for one holder. */

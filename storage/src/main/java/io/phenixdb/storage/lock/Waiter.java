@@ -22,6 +22,9 @@ final class Waiter {
   /** Whether it passes earlier waiters, because keeping its place would be a deadlock. */
   boolean overtakes;
 
+  /** Whether it is withdrawn in place of any deadlock victim. */
+  boolean isTentative;
+
   /** Null if it keeps its place in the line. */
   @Nullable Yielding yielding;
 

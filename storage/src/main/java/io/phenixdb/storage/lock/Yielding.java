@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
  * again for twice as long, so it cannot starve.
  */
 final class Yielding {
-  private static final long FIRST_PATIENCE_MILLIS = 100;
+  static final long FIRST_PATIENCE_MILLIS = 100;
 
   private final LongConsumer timer;
   private final Set<LockHolder> awaited = new HashSet<>();

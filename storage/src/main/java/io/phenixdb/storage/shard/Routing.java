@@ -4,10 +4,12 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.transaction.Branches;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +29,8 @@ final class Routing {
 
   /** The committed catalog under which each table was first relied on. */
   private final Map<Long, CatalogVersion> reliedOn = new HashMap<>();
+
+  private final Set<Long> written = new HashSet<>();
 
   Routing(Supplier<Branches> branches, CellIndexes cells) {
     this.branches = branches;
@@ -57,8 +61,16 @@ final class Routing {
     return of(table);
   }
 
+  /** The same for a writer, after its intention lock. */
+  Router writing(TableDefinition table) {
+    branches.get().lockAtHome(table, LockStrength.EXCLUSIVE);
+    written.add(table.id());
+    return relyingOn(table);
+  }
+
   /** Forgets the work so far. */
   void clear() {
+    written.clear();
     reliedOn.clear();
   }
 
@@ -78,7 +90,8 @@ final class Routing {
       if (then.version() != latest.version() && then.table(tableId) != null) {
         require(
             keepsPlaces(tableId, then, latest)
-                && references(then, tableId).containsAll(references(latest, tableId)));
+                && (!written.contains(tableId)
+                    || references(then, tableId).containsAll(references(latest, tableId))));
       }
     });
   }

@@ -243,12 +243,13 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait) {
+    branches.lockAtHome(table, mode.strength());
     return on(ShardRowIds.shard(rowId)).lockRow(table, ShardRowIds.local(rowId), mode, wait);
   }
 
   @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
-    new ShardedKeyLocks(branches, routing.relyingOn(table)).lock(key, values, action);
+    new ShardedKeyLocks(branches, routing.writing(table)).lock(key, values, action);
   }
 
   @Override

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 record ShardedWrites(Branches branches, Routing routing) {
   long[] insert(TableDefinition table, Batch rows) {
     TableDefinition owner = branches.catalog().ownerOfHistory(table.id());
-    Router router = routing.relyingOn(owner == null ? table : owner);
+    Router router = routing.writing(owner == null ? table : owner);
     if (router.isReplicated()) {
       return atomically(() -> new ReplicatedWrites(branches, router).insert(table, rows));
     }
@@ -29,7 +29,7 @@ record ShardedWrites(Branches branches, Routing routing) {
   }
 
   void delete(TableDefinition table, long[] rowIds, int count) {
-    Router router = routing.relyingOn(table);
+    Router router = routing.writing(table);
     long[] unused =
         atomically(() -> {
           if (hasCopies(router)) {
@@ -42,7 +42,7 @@ record ShardedWrites(Branches branches, Routing routing) {
   }
 
   long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
-    Router router = routing.relyingOn(table);
+    Router router = routing.writing(table);
     if (hasCopies(router)) {
       return atomically(() -> new ReplicatedWrites(branches, router).update(rowIds, rows, changed));
     }

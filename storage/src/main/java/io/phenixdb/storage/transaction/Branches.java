@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -199,6 +201,17 @@ public final class Branches {
           });
     } finally {
       begun = List.copyOf(byShard.values());
+    }
+  }
+
+  /**
+   * Takes an intention lock on shard 0 if this node leads it. A schema change locks that shard
+   * first, so the two cannot deadlock over the other shards.
+   */
+  public void lockAtHome(TableDefinition table, LockStrength ofRows) {
+    if (system.sequencer().notLeading() == null && on(0) instanceof LocalBranch home) {
+      home.local().checkWritable();
+      home.local().schemaLocks().lockForRows(table, ofRows);
     }
   }
 

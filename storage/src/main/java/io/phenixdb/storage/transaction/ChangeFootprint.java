@@ -187,11 +187,19 @@ final class ChangeFootprint {
         : table.partitioning().all().map(Partitioning.Partition::viewId).toList();
   }
 
+  /** With shards, an open writer of a parent would not know where to look for the new children. */
+  private void refer(long parentId) {
+    read(parentId);
+    if (before.sharding().hasShards()) {
+      use(parentId, LockMode.SHARE_ROW_EXCLUSIVE, false);
+    }
+  }
+
   private void define(TableDefinition table, @Nullable TableDefinition old) {
     put(table.id(), table.name());
     table.foreignKeys().stream()
         .filter(key -> old == null || !key.isIn(old))
-        .forEach(key -> read(key.referencedTableId()));
+        .forEach(key -> refer(key.referencedTableId()));
     for (ColumnDefinition column : table.columns()) {
       read(column.domainId());
       column.type().parts().forEach(part -> read(part.definedId()));

@@ -7,6 +7,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -80,8 +81,9 @@ final class SchemaLocks {
    * enough.
    */
   void lockTables(Map<Long, ChangeFootprint.TableUse> tables) {
-    tables.forEach(
-        (tableId, use) -> transaction.locks().takeWhole(Claim.ofTable(tableId), use.mode(), true));
+    Map<Claim, LockMode> modes = new LinkedHashMap<>();
+    tables.forEach((tableId, use) -> modes.put(Claim.ofTable(tableId), use.mode()));
+    transaction.locks().takeTables(modes);
     tables.forEach((tableId, use) -> {
       if (use.mode().blocksWriters()) {
         relyOn(

@@ -7,9 +7,11 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.lock.JointLocks;
 import io.phenixdb.storage.lock.LockHolder;
 import io.phenixdb.storage.lock.LockTable;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +143,13 @@ final class TransactionLocks {
     return true;
   }
 
-  /** The same if the lock is free. */
+  /** Locks the tables of a schema change, as {@link JointLocks} does. */
+  void takeTables(Map<Claim, LockMode> tables) {
+    JointLocks.take(
+        table, tables, holder(), owner.wait == LockWait.SLEEPING ? REFUSING : owner.wait);
+  }
+
+  /** Locks a table or a catalog object if it is free. */
   boolean tryTakeWhole(Claim claim, LockMode mode) {
     return table.tryTake(claim, holder(), mode);
   }
