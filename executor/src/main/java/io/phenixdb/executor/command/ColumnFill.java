@@ -46,6 +46,7 @@ final class ColumnFill {
 
   /** Existing rows hold NULL until they are filled, so a NOT NULL column is nullable in between. */
   void run(Command.ChangeAndFill command) {
+    command.changes().forEach(context.activity()::begins);
     if (command.constants().isEmpty() || !addWithoutFilling(command)) {
       boolean relaxed = false;
       for (CatalogChange each : command.changes()) {

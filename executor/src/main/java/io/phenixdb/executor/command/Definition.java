@@ -37,6 +37,7 @@ final class Definition {
 
   /** Changes the transaction's catalog. */
   void apply(List<CatalogChange> changes) {
+    changes.forEach(context.activity()::begins);
     changes.forEach(change::add);
     for (CatalogChange each : changes) {
       Dependencies.readBy(each, context.planning()).forEach(dependencies::add);

@@ -3,6 +3,7 @@ package io.phenixdb.executor.session;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementProgress;
 import io.phenixdb.parser.text.SecretMasking;
+import io.phenixdb.storage.catalog.CatalogChange;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ public final class StatementActivity implements StatementProgress {
   private volatile long rowsTotal = -1;
   private final LongAdder rowsToScan = new LongAdder();
   private final LongAdder rowsScanned = new LongAdder();
+
+  private volatile @Nullable IndexBuild indexBuild;
+
+  /** An index that a statement builds. */
+  public record IndexBuild(long tableId, long indexId) {}
 
   /** A statement that begins now. */
   public StatementActivity(String sql, long startedMillis, Cancellation cancellation) {
@@ -73,6 +79,24 @@ public final class StatementActivity implements StatementProgress {
   public void tell(long done, long total) {
     rowsDone = done;
     rowsTotal = total;
+  }
+
+  /** The last index that it has begun to build, or null. */
+  public @Nullable IndexBuild indexBuild() {
+    return indexBuild;
+  }
+
+  /** Notes a change of the catalog that it begins. */
+  public void begins(CatalogChange change) {
+    indexBuild =
+        switch (change) {
+          case CatalogChange.CreateIndex(var index) -> new IndexBuild(index.tableId(), index.id());
+          case CatalogChange.CreateTextIndex(var index) ->
+              new IndexBuild(index.tableId(), index.id());
+          case CatalogChange.CreateVectorIndex(var index) ->
+              new IndexBuild(index.tableId(), index.id());
+          default -> indexBuild;
+        };
   }
 
   /** The CPU time that other threads have spent on it. */

@@ -77,6 +77,10 @@ final class PostgresSharedTables {
         xact_start timestamptz, query_start timestamptz, state_change timestamptz,
         wait_event_type text, wait_event text, state text, backend_xid xid, backend_xmin xid,
         query_id int8, query text, backend_type text
+      pg_stat_progress_create_index 12312 v: pid int4, datid oid, datname name, relid oid,
+        index_relid oid, command text, phase text, lockers_total int8, lockers_done int8,
+        current_locker_pid int8, blocks_total int8, blocks_done int8, tuples_total int8,
+        tuples_done int8, partitions_total int8, partitions_done int8
       pg_stat_statements 12390 v: userid oid, dbid oid, toplevel bool, queryid int8, query text,
         plans int8, total_plan_time float8, min_plan_time float8, max_plan_time float8,
         mean_plan_time float8, stddev_plan_time float8, calls int8, total_exec_time float8,

@@ -177,6 +177,7 @@ public final class ConsoleApi extends AbstractHandler {
         }
       }
       case "close" -> login.connection(connection).closeStatement(statement);
+      case "progress" -> login.connection(connection).writeProgress(statement, out);
       case "cancel" -> login.connection(connection).cancel(statement);
       case "cancel-session" -> cancelSession(login, message.path("session").asLong());
       default -> {

@@ -7,6 +7,7 @@ import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import io.phenixdb.jdbc.spi.RowProgress;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
@@ -105,6 +106,13 @@ final class ConsoleConnection {
   void closeStatement(int statement) {
     results.remove(statement);
     meta.closeStatement(statement(statement));
+  }
+
+  /** Writes how many rows a running statement has processed, and how many it expects. */
+  void writeProgress(int statement, JsonGenerator out) throws SQLException, IOException {
+    RowProgress progress = meta.progress(statement(statement));
+    out.writeNumberField("done", progress.done());
+    out.writeNumberField("total", progress.total());
   }
 
   /** Cancels what a statement is running, if anything. */

@@ -86,6 +86,11 @@ export class Connection {
     return this.#call('cancel', {statement});
   }
 
+  /** How far a running statement is: `done` and `total` rows. The total is -1 if it is unknown. */
+  progress(statement) {
+    return this.#call('progress', {statement});
+  }
+
   /** All rows of a query as objects, 10,000 at most; an expired connection is opened again. */
   async rows(sql) {
     const statement = 1000 + (this.#queries++ % 1000); // Several may run at a time.

@@ -143,10 +143,7 @@ export class Query {
     this.editor.mark(null);
     this.#running = 1;
     this.#cancel.disabled = false;
-    const begun = performance.now();
-    const clock = setInterval(() => {
-      this.#status.textContent = `Running... ${((performance.now() - begun) / 1000).toFixed(1)} s`;
-    }, 100);
+    const timers = this.#showProgress();
     this.#results.replaceChildren();
     this.#results.setAttribute('aria-busy', 'true');
     let done = 0;
@@ -162,7 +159,7 @@ export class Query {
     } catch (e) {
       this.#fail(chosen[done], e);
     } finally {
-      clearInterval(clock);
+      timers.forEach(timer => clearInterval(timer));
       this.#running = null;
       this.#cancel.disabled = true;
       this.#results.removeAttribute('aria-busy');
@@ -170,6 +167,21 @@ export class Query {
         this.#schema.load();
       }
     }
+  }
+
+  /** Keeps the time and the rows of the running statement in the status line; returns its timers. */
+  #showProgress() {
+    const begun = performance.now();
+    let rows = '';
+    const ask = async () => {
+      // The statement itself reports a lost connection.
+      const {done, total} = await this.#connection.progress(this.#running).catch(() => ({}));
+      rows = total > 0 ? `, ${Math.floor(100 * done / total)}% of ${total.toLocaleString('en')} rows` : '';
+    };
+    const show = () => {
+      this.#status.textContent = `Running... ${((performance.now() - begun) / 1000).toFixed(1)} s${rows}`;
+    };
+    return [setInterval(ask, 1000), setInterval(show, 100)];
   }
 
   /** Open results keep old versions of rows alive: they go before the next run. */

@@ -449,6 +449,22 @@ class ConsolePageTest {
   }
 
   @Test
+  void aLongSchemaChangeShowsItsProgressAndCanBeCancelled() throws Exception {
+    try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
+      run(
+          connection,
+          "CREATE TABLE many AS SELECT n FROM generate_series(1, 200000) AS g (n)",
+          "CREATE FUNCTION endless(n INT) RETURNS BOOLEAN IMMUTABLE LANGUAGE plpgsql AS 'BEGIN WHILE n > 20000 LOOP END LOOP; RETURN TRUE; END'");
+      runInEditor("ALTER TABLE many ADD CHECK (endless(n))");
+      browser.await(
+          "document.querySelector('.query .status').textContent.includes('% of 200,000 rows')");
+      click("Cancel");
+      browser.await("document.querySelector('.error b').textContent === '57014'");
+      run(connection, "DROP TABLE many");
+    }
+  }
+
+  @Test
   void theDashboardCancelsWhatRuns() throws Exception {
     runInEditor(
         "SELECT COUNT(*) FROM generate_series(1, 3000000) AS a (x),"

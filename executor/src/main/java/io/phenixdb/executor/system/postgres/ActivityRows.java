@@ -4,6 +4,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.engine.LockInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,36 @@ final class ActivityRows {
           !shown ? HIDDEN : running == null ? "" : running.sql(),
           "backend_type",
           "client backend");
+    }
+  }
+
+  /** The indexes that sessions of this database are building. */
+  void indexBuilds(CatalogRows rows) {
+    for (SessionInfo session : sessions.sessions()) {
+      for (StatementActivity running : session.running()) {
+        if (isShown(session)
+            && running.indexBuild() instanceof StatementActivity.IndexBuild build) {
+          rows.add(
+              "pid",
+              session.id(),
+              "datid",
+              ServerRows.databaseOid(context.catalogName(), context),
+              "datname",
+              context.catalogName(),
+              "relid",
+              ObjectIds.of(build.tableId()),
+              "index_relid",
+              ObjectIds.of(build.indexId()),
+              "command",
+              "CREATE INDEX",
+              "phase",
+              running.rowsTotal() < 0 ? "initializing" : "building index",
+              "tuples_total",
+              Math.max(0, running.rowsTotal()),
+              "tuples_done",
+              running.rowsDone());
+        }
+      }
     }
   }
 

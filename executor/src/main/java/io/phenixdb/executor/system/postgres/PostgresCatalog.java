@@ -180,6 +180,8 @@ public final class PostgresCatalog {
       case "pg_settings" -> rows::settings;
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;
       case "pg_stat_statements" -> new StatementRows(objects, statements, context)::statements;
+      case "pg_stat_progress_create_index" ->
+          new ActivityRows(objects, sessions, context)::indexBuilds;
       case "pg_stat_statements_info" -> new StatementRows(objects, statements, context)::info;
       case "pg_stat_replication" -> new ReplicationRows(engine, context)::replication;
       case "pg_locks" -> new LockRows(sessions, context)::locks;
