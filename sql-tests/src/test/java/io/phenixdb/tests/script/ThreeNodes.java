@@ -21,14 +21,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A new cluster in this process and in a temporary folder. Closed by its user. */
-final class ThreeNodes implements AutoCloseable {
+public final class ThreeNodes implements AutoCloseable {
   /** Long enough that a busy machine causes no failover. */
   private static final int ELECTION_MILLIS = 2_000;
 
   private final Path folder;
   private final List<Database> databases;
 
-  ThreeNodes() {
+  /** Starts the nodes. */
+  public ThreeNodes() {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     List<Node> nodes;
     try (ServerSocket a = new ServerSocket(0, 1, loopback);
@@ -61,7 +62,7 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   /** The leader of shard 0, as soon as there is one. */
-  Database leader() {
+  public Database leader() {
     while (!Thread.currentThread().isInterrupted()) {
       for (Database database : databases) {
         if (database.engine().mayWrite()) {
