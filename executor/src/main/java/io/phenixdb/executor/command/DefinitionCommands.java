@@ -66,7 +66,7 @@ final class DefinitionCommands {
     return switch (command) {
       case Command.ChangeCatalog change -> change(change, definition);
       case Command.ChangeAndFill change -> {
-        new ColumnFill(runner, definition).run(change);
+        new FillCommand(runner, definition).run(change);
         yield Outcome.DONE;
       }
       case Command.Stages all -> {

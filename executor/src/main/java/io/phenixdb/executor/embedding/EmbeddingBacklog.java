@@ -34,7 +34,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private final Map<Key, ColumnFill> fills = new ConcurrentHashMap<>();
   private final Scheduler scheduler = new Scheduler(this::countFailure);
 
-  private record Key(long tableId, String column) {}
+  private record Key(long tableId, int columnId, String column) {}
 
   /**
    * A backlog that nobody works on yet.
@@ -71,7 +71,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
         for (ColumnDefinition column : table.columns()) {
           String text = LaterEmbedding.textOf(column);
           if (text != null && !table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
-            present.add(new Key(table.id(), column.name()));
+            present.add(new Key(table.id(), column.id(), column.name()));
             worked |= turn(table, column.name(), text);
           }
         }
@@ -83,7 +83,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private boolean turn(TableDefinition table, String column, String text) {
     ColumnFill fill =
         fills.computeIfAbsent(
-            new Key(table.id(), column),
+            new Key(table.id(), table.columns().get(table.columnOrdinal(column)).id(), column),
             key -> new ColumnFill(table.id(), column, clock, this::countFailure));
     long version = version(table.id());
     if (!fill.isDue(version)) {

@@ -1,20 +1,21 @@
 package io.phenixdb.sqltests.acceptance;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import java.util.stream.Stream;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.concurrent.ExecutorService;
-import java.sql.SQLException;
-import java.nio.file.Path;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.concurrent.Executors;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.nio.file.Path;
 import java.sql.Connection;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a server with SIGKILL during each long schema change, beside a writer and checkpoints. */
 @Tag("long")
@@ -27,16 +28,33 @@ class SchemaChangeCrashTest {
   /** A change, its reverse, and a condition that all rows meet in between. */
   private record Change(String sql, String undo, String condition) {}
 
-  private static final List<Change> CHANGES = List.of(
-    new Change("CREATE UNIQUE INDEX i ON t (s)", DROP_INDEX, "s > ''"),
-    new Change("CREATE INDEX i ON t (lower(s)) WHERE p >= 0", DROP_INDEX, "lower(s) = 'row' || id"),
-    new Change("CREATE FULLTEXT INDEX i ON t (s)", DROP_INDEX, "TRUE"),
-    new Change("CREATE VECTOR INDEX i ON t (v)", DROP_INDEX, "TRUE"),
-    new Change("ALTER TABLE t ADD CONSTRAINT c CHECK (length(s) > n - n), ALTER s SET NOT NULL", DROP_CONSTRAINT + ", ALTER s DROP NOT NULL", "TRUE"),
-    new Change("ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (p) REFERENCES t", DROP_CONSTRAINT, "TRUE"),
-    new Change("ALTER TABLE t ADD x int GENERATED ALWAYS AS (id + n) STORED", "ALTER TABLE t DROP x", "x = id + n"),
-    new Change("ALTER TABLE t ADD x uuid UNIQUE DEFAULT gen_random_uuid()", "ALTER TABLE t DROP x", "x IS NOT NULL"),
-    new Change("ALTER TABLE t ALTER n TYPE numeric(12, 2)", "ALTER TABLE t ALTER n TYPE int", "n > 0"));
+  private static final List<Change> CHANGES =
+      List.of(
+          new Change("CREATE UNIQUE INDEX i ON t (s)", DROP_INDEX, "s > ''"),
+          new Change(
+              "CREATE INDEX i ON t (lower(s)) WHERE p >= 0", DROP_INDEX, "lower(s) = 'row' || id"),
+          new Change("CREATE FULLTEXT INDEX i ON t (s)", DROP_INDEX, "TRUE"),
+          new Change("CREATE VECTOR INDEX i ON t (v)", DROP_INDEX, "TRUE"),
+          new Change(
+              "ALTER TABLE t ADD CONSTRAINT c CHECK (length(s) > n - n), ALTER s SET NOT NULL",
+              DROP_CONSTRAINT + ", ALTER s DROP NOT NULL",
+              "TRUE"),
+          new Change(
+              "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (p) REFERENCES t",
+              DROP_CONSTRAINT,
+              "TRUE"),
+          new Change(
+              "ALTER TABLE t ADD x int GENERATED ALWAYS AS (id + n) STORED",
+              "ALTER TABLE t DROP x",
+              "x = id + n"),
+          new Change(
+              "ALTER TABLE t ADD x uuid UNIQUE DEFAULT gen_random_uuid()",
+              "ALTER TABLE t DROP x",
+              "x IS NOT NULL"),
+          new Change(
+              "ALTER TABLE t ALTER n TYPE numeric(12, 2)",
+              "ALTER TABLE t ALTER n TYPE int",
+              "n > 0"));
 
   private final long seed = Long.getLong("phenix.test.seed", new Random().nextLong());
   private final Random random = new Random(seed);
@@ -47,14 +65,22 @@ class SchemaChangeCrashTest {
   /** What column n adds up to after the acknowledged writes. */
   private long total = ROWS;
 
-  @Test void aKillLeavesTheOldSchemaOrTheNewOne() throws Exception {
+  @Test
+  void aKillLeavesTheOldSchemaOrTheNewOne() throws Exception {
     System.out.println("SchemaChangeCrashTest seed " + seed);
     server = ServerProcess.start(folder);
     try {
       run("CREATE TABLE t (id int PRIMARY KEY, n int, p int, s text, v vector(2))");
-      run("INSERT INTO t SELECT i, 1, 1 + i / 2, 'Row' || i, CASE WHEN i % 20 = 0 THEN CAST('[1,' || i || ']' AS vector(2)) END FROM generate_series(1, " + ROWS + ") g(i)");
-      for (Change change : CHANGES) { killDuring(change); }
-    } finally { server.kill(); }
+      run(
+          "INSERT INTO t SELECT i, 1, 1 + i / 2, 'Row' || i, CASE WHEN i % 20 = 0 THEN CAST('[1,' || i || ']' AS vector(2)) END FROM generate_series(1, "
+              + ROWS
+              + ") g(i)");
+      for (Change change : CHANGES) {
+        killDuring(change);
+      }
+    } finally {
+      server.kill();
+    }
   }
 
   /** A first run tells the new schema, and how many writes the change takes. */
@@ -75,11 +101,23 @@ class SchemaChangeCrashTest {
     }
   }
 
-  /** Writes until the change is done, or kills the server after some writes. Returns their number. */
+  /**
+   * Writes until the change is done, or kills the server after some writes. Returns their number.
+   */
   private int writeDuring(Change change, int most) throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      Future<?> changing = threads.submit(() -> { run(change.sql); return null; });
-      Future<?> checkpoints = threads.submit(() -> { while (most % 2 == 1 && !changing.isDone()) { run("CHECKPOINT"); } return null; });
+      Future<?> changing =
+          threads.submit(() -> {
+            run(change.sql);
+            return null;
+          });
+      Future<?> checkpoints =
+          threads.submit(() -> {
+            while (most % 2 == 1 && !changing.isDone()) {
+              run("CHECKPOINT");
+            }
+            return null;
+          });
       int writes = 0;
       try (Connection writer = server.connect()) {
         do {
@@ -87,7 +125,12 @@ class SchemaChangeCrashTest {
           total++;
         } while (++writes < most && !changing.isDone());
       }
-      if (writes == most) { server.kill(); } else { changing.get(); checkpoints.get(); }
+      if (writes == most) {
+        server.kill();
+      } else {
+        changing.get();
+        checkpoints.get();
+      }
       return writes;
     }
   }
@@ -95,14 +138,34 @@ class SchemaChangeCrashTest {
   /** Checks the rows, and restores the old schema. */
   private void check(Change change, boolean applied) throws SQLException {
     String where = change.sql + ", seed " + seed;
-    assertEquals(List.of(ROWS + " | " + total + " | "), rows("SELECT count(*), CAST(sum(n) AS bigint) FROM t WHERE " + (applied ? change.condition : "TRUE")), where);
+    assertEquals(
+        List.of(ROWS + " | " + total + " | "),
+        rows(
+            "SELECT count(*), CAST(sum(n) AS bigint) FROM t WHERE "
+                + (applied ? change.condition : "TRUE")),
+        where);
     assertEquals(List.of(), rows("CHECK DATABASE"), where);
-    if (applied) { run(change.undo); }
+    if (applied) {
+      run(change.undo);
+    }
   }
 
-  private List<String> schema() throws SQLException { return Stream.concat(rows("SHOW CREATE TABLE t").stream(), rows("SELECT indexdef FROM pg_indexes ORDER BY 1").stream()).toList(); }
+  private List<String> schema() throws SQLException {
+    return Stream.concat(
+            rows("SHOW CREATE TABLE t").stream(),
+            rows("SELECT indexdef FROM pg_indexes ORDER BY 1").stream())
+        .toList();
+  }
 
-  private List<String> rows(String sql) throws SQLException { try (Connection connection = server.connect()) { return Answers.rows(connection, sql); } }
+  private List<String> rows(String sql) throws SQLException {
+    try (Connection connection = server.connect()) {
+      return Answers.rows(connection, sql);
+    }
+  }
 
-  private void run(String sql) throws SQLException { try (Connection connection = server.connect()) { Answers.run(connection, sql); } }
+  private void run(String sql) throws SQLException {
+    try (Connection connection = server.connect()) {
+      Answers.run(connection, sql);
+    }
+  }
 }

@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Checkpointer {
   private static final long AGREEMENT_SECONDS = 10;
+  private static final int PURGED_ROWS = 4_096;
 
   private final @Nullable DatabaseDirectory directory;
   private final DatabaseState state;
@@ -391,12 +392,19 @@ final class Checkpointer {
    * Tells derived indexes about dead rows; those that end at or before the result may be dropped.
    */
   synchronized long purge() {
-    long[] oldest = new long[1];
-    sequencer.betweenApplies(() -> {
-      oldest[0] = state.snapshots().oldest(state.published().timestamp());
-      return state.purge(oldest[0]);
-    });
-    return oldest[0];
+    long oldest =
+        sequencer.betweenApplies(() -> state.snapshots().oldest(state.published().timestamp()));
+    // A long snapshot leaves many dead rows, and commits wait during each step.
+    while (true) {
+      long step =
+          state.tables().stream()
+              .mapToLong(store -> store.purgeLimit(PURGED_ROWS))
+              .reduce(oldest, Math::min);
+      var _ = sequencer.betweenApplies(() -> state.purge(step));
+      if (step == oldest) {
+        return oldest;
+      }
+    }
   }
 
   private void swap(

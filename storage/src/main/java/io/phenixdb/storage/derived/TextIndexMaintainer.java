@@ -38,6 +38,8 @@ final class TextIndexMaintainer implements DerivedIndex {
   /** Behind the last row that was given to it. */
   private volatile long nextRowId;
 
+  private boolean loading;
+
   private final LongAdder upkeepNanos = new LongAdder();
 
   TextIndexMaintainer(TextIndexDefinition definition, GraphMemory memory) {
@@ -66,6 +68,14 @@ final class TextIndexMaintainer implements DerivedIndex {
     return readTableId == tableId && columns.contains(column);
   }
 
+  /** Parts are merged meanwhile, because each has a dictionary in the heap. */
+  @Override
+  public void load(Runnable rows) {
+    loading = true;
+    rows.run();
+    loading = false;
+  }
+
   @Override
   public void rowsCommitted(long changedTableId, long[] rowIds, Batch rows) {
     if (changedTableId == tableId) {
@@ -73,6 +83,9 @@ final class TextIndexMaintainer implements DerivedIndex {
       for (int row = 0; row < rows.size(); row++) {
         index.add(rowIds[row], texts(rows, columns, row));
         nextRowId = Math.max(nextRowId, rowIds[row] + 1);
+      }
+      if (loading) {
+        index.maintain();
       }
       upkeepNanos.add(System.nanoTime() - start);
     }

@@ -60,15 +60,22 @@ public final class IndexBuilds implements AutoCloseable {
     void advance(Watermark to, RowProgress progress) {
       if (index == null) {
         index = state.followers().build(plan, to.timestamp(), progress::read);
+        state.followers().setPending(index, true);
       } else {
         state.followers().catchUp(index, plan, reached, to, progress::read);
       }
       reached = to;
     }
 
+    DerivedIndex handOver() {
+      DerivedIndex built = requireNonNull(index);
+      state.followers().setPending(built, false);
+      return built;
+    }
+
     void close() {
       if (index != null) {
-        index.close();
+        handOver().close();
       }
     }
   }
@@ -222,7 +229,7 @@ public final class IndexBuilds implements AutoCloseable {
     advance(state.watermark(tableIds()), new RowProgress(SchemaChange.Watcher.NONE));
     removeLimits();
     Map<Long, DerivedIndex> built = new HashMap<>();
-    derived.forEach((id, build) -> built.put(id, requireNonNull(build.index)));
+    derived.forEach((id, build) -> built.put(id, build.handOver()));
     derived.clear();
     return new PreparedIndexes(timestamp, ofTables, built);
   }

@@ -118,6 +118,11 @@ public final class IndexFollowers {
     });
   }
 
+  /** Starts or stops counting the memory of an index that is built and not adopted yet. */
+  void setPending(DerivedIndex index, boolean pending) {
+    inTheMaking.compute(index, (_, _) -> pending ? 0L : null);
+  }
+
   /** Gives a new index the rows that were committed between two watermarks. */
   void catchUp(DerivedIndex index, Plan plan, Watermark from, Watermark to, LongConsumer read) {
     for (TableDefinition table : plan.tables()) {

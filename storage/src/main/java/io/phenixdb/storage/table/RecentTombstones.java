@@ -78,6 +78,30 @@ final class RecentTombstones {
     return pack;
   }
 
+  /**
+   * The timestamp by which about so many of the rows have ended; the largest if there are fewer.
+   */
+  synchronized long timestampOf(int rows) {
+    long count = 0;
+    for (Entry entry : entries) {
+      long last;
+      switch (entry) {
+        case LargeCommit commit -> {
+          count += commit.rows().count();
+          last = commit.timestamp();
+        }
+        case Pack pack -> {
+          count += pack.to - pack.from;
+          last = pack.timestamps[pack.to - 1];
+        }
+      }
+      if (count >= rows) {
+        return last;
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
   /** Takes out what ended by a timestamp. */
   synchronized List<EndedRows> takeUntil(long timestamp) {
     List<EndedRows> taken = new ArrayList<>();

@@ -254,6 +254,11 @@ public final class TableStore {
     return columns;
   }
 
+  /** The timestamp up to which a {@link #purge} reports about so many rows. */
+  public long purgeLimit(int rows) {
+    return recentEnds.timestampOf(rows);
+  }
+
   /** The row versions that ended after a live snapshot. */
   public List<EndedRows> endedSince(long snapshot) {
     return recentEnds.since(snapshot);

@@ -7,9 +7,11 @@ import io.phenixdb.storage.transaction.ChangeFootprint.TableUse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** The locks that a schema change has not taken yet. Confined to the transaction's thread. */
 final class ChangeLocks {
+
   private final EngineTransaction transaction;
   private final Map<Long, TableUse> tables = new TreeMap<>();
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
@@ -45,9 +47,36 @@ final class ChangeLocks {
 
   /** Takes them all. */
   void take() {
+    var _ = takeUnless(() -> false);
+  }
+
+  /**
+   * Takes them all. It does not keep writers out while it waits for an object, which an index build
+   * may hold for long.
+   *
+   * @param late asked once writers are locked out; if so, they may continue and the result is false
+   */
+  boolean takeUnless(BooleanSupplier late) {
+    if (transaction.scope() instanceof LocalScope
+        && tables.values().stream().anyMatch(use -> use.mode().blocksWriters())) {
+      int mark = transaction.markLocks();
+      transaction.schemaLocks().awaitTables(tables);
+      if (!objects.entrySet().stream()
+          .allMatch(
+              each -> transaction.locks().tryTakeWhole(each.getKey(), each.getValue().mode()))) {
+        transaction.releaseLocks(mark);
+        takeObjects();
+        return takeUnless(late);
+      }
+      if (late.getAsBoolean()) {
+        transaction.releaseLocks(mark);
+        return false;
+      }
+    }
     transaction.schemaLocks().lockTables(tables);
     tables.clear();
     takeObjects();
+    return true;
   }
 
   private void takeObjects() {

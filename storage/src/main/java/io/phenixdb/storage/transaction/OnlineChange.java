@@ -33,6 +33,9 @@ final class OnlineChange implements SchemaChange {
   /** So many rows are processed under the lock. */
   private static final int FEW_ROWS = 128;
 
+  /** If more rows are committed during the wait for the lock, it catches up again first. */
+  private static final int LATE_ROWS = 16_384;
+
   /** After so many rounds that did not gain on the writers, it locks them out. */
   private static final int MAX_LOST_ROUNDS = 4;
 
@@ -150,8 +153,7 @@ final class OnlineChange implements SchemaChange {
     constraints.forEach(constraint -> progress.expect(state.liveRows(constraint.table().id())));
     Set<Long> tables = new HashSet<>(checkedTables);
     tables.addAll(indexes.tableIds());
-    Watermark reached = catchUp(tables, indexes, Watermark.START);
-    locks.take();
+    Watermark reached = catchUpAndLock(tables, indexes);
     if (!tables.isEmpty()) {
       definitions.checked(checkedTables, round(tables, indexes, reached).timestamp());
     }
@@ -159,6 +161,18 @@ final class OnlineChange implements SchemaChange {
     passes.clear();
     constraints.clear();
     checkedTables.clear();
+  }
+
+  private Watermark catchUpAndLock(Set<Long> tables, IndexBuilds indexes) {
+    Watermark from = Watermark.START;
+    for (int attempt = 1; ; attempt++) {
+      Watermark reached = catchUp(tables, indexes, from);
+      long most = attempt < MAX_LOST_ROUNDS ? backlog(tables, reached) + LATE_ROWS : Long.MAX_VALUE;
+      if (locks.takeUnless(() -> backlog(tables, reached) > most)) {
+        return reached;
+      }
+      from = reached;
+    }
   }
 
   /** Works beside the writers until few rows are left. */

@@ -81,9 +81,7 @@ final class SchemaLocks {
    * enough.
    */
   void lockTables(Map<Long, ChangeFootprint.TableUse> tables) {
-    Map<Claim, LockMode> modes = new LinkedHashMap<>();
-    tables.forEach((tableId, use) -> modes.put(Claim.ofTable(tableId), use.mode()));
-    transaction.locks().takeTables(modes);
+    awaitTables(tables);
     tables.forEach((tableId, use) -> {
       if (use.mode().blocksWriters()) {
         relyOn(
@@ -91,6 +89,13 @@ final class SchemaLocks {
             LockStrength.EXCLUSIVE);
       }
     });
+  }
+
+  /** The same without the checks. */
+  void awaitTables(Map<Long, ChangeFootprint.TableUse> tables) {
+    Map<Claim, LockMode> modes = new LinkedHashMap<>();
+    tables.forEach((tableId, use) -> modes.put(Claim.ofTable(tableId), use.mode()));
+    transaction.locks().takeTables(modes);
   }
 
   /** Locks a table against other schema changes, and checks that none has come before. */

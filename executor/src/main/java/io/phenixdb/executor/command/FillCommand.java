@@ -3,6 +3,7 @@ package io.phenixdb.executor.command;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
@@ -29,14 +30,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs catalog changes for which SQL expressions compute or check existing rows. Used once. */
-final class ColumnFill {
+final class FillCommand {
   private final PlanRunner runner;
   private final Definition definition;
   private final SchemaChange change;
   private final CommandContext context;
   private final Catalog before;
 
-  ColumnFill(PlanRunner runner, Definition definition) {
+  FillCommand(PlanRunner runner, Definition definition) {
     this.runner = runner;
     this.definition = definition;
     this.change = definition.change();
@@ -87,8 +88,11 @@ final class ColumnFill {
     change.forEachRow(
         table,
         filled,
-        (first, results) ->
-            compiled.preview(context.execution(new Object[] {first, first}, null), results));
+        (first, results) -> {
+          ExecutionContext execution = context.execution(new Object[] {first, first}, null);
+          execution.keepToThread(); // The other processors are left to the writers.
+          compiled.preview(execution, results);
+        });
     return true;
   }
 
