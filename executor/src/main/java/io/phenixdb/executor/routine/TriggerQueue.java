@@ -181,6 +181,9 @@ final class TriggerQueue implements Triggers {
 
   private Passed changed(Queued queue, long[] rowIds, @Nullable Batch rows) {
     TableDefinition table = queue.change().table();
+    // A trigger must see the row that is really replaced, and take its own locks after that of the
+    // row.
+    host.transaction().lockForWrite(table, rowIds, rows == null);
     Batch old =
         host.transaction()
             .read(table)

@@ -277,6 +277,45 @@ class RowAndKeyLocksTest {
   }
 
   @Test
+  void aBeforeTriggerSeesTheRowThatItHasWaitedFor() {
+    run(
+        first,
+        "CREATE FUNCTION funded() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN IF NEW.n < 0 THEN RAISE ''overdrawn''; END IF; RETURN NEW; END'");
+    run(
+        first,
+        "CREATE TRIGGER funding BEFORE UPDATE ON parent FOR EACH ROW EXECUTE FUNCTION funded()");
+    assertWaits("UPDATE parent SET n = 5", "UPDATE parent SET n = n - 5", "COMMIT", "2");
+  }
+
+  @Test
+  void overlappingRowsWaitForEachOther() {
+    create("booking (id INT, during INT4RANGE, EXCLUDE USING gist (id WITH =, during WITH &&))");
+    String early = "INSERT INTO booking VALUES (1, '[1,5)')";
+    String middle = BEGIN + "INSERT INTO booking VALUES (1, '[4,8)')";
+    assertFalse(blocks(early, "INSERT INTO booking VALUES (1, '[5,9)'), (2, '[1,5)'), (1, NULL)"));
+    assertTrue(blocks(early, "INSERT INTO booking VALUES (1, '[4,8)')"));
+    assertWaits(early, middle, "COMMIT", "23P01");
+    assertWaits(
+        "UPDATE booking SET during = '[1,2)'",
+        middle,
+        "UPDATE booking SET during = '[1,6)'; COMMIT",
+        "23P01");
+    assertWaits("DELETE FROM booking", middle, "COMMIT", "1");
+  }
+
+  @Test
+  void deferrableKeysAndPeriodKeysAreLocked() {
+    create("seat (id INT UNIQUE DEFERRABLE)");
+    assertWaits(
+        "INSERT INTO seat VALUES (1)", BEGIN + "INSERT INTO seat VALUES (1)", "COMMIT", "23505");
+    create(
+        "price (id INT, since DATE NOT NULL, till DATE NOT NULL, PERIOD FOR valid (since, till), UNIQUE (id, valid WITHOUT OVERLAPS))");
+    String year = "INSERT INTO price VALUES (1, '2020-01-01', '2021-01-01')";
+    assertFalse(blocks(year, "INSERT INTO price VALUES (1, '2021-01-01', '2022-01-01')"));
+    assertWaits(year, BEGIN + year.replace("2020-01", "2020-06"), "COMMIT", "23P01");
+  }
+
+  @Test
   void aDefaultCannotReferToTheDeletedParent() {
     create(
         "fallback (id INT PRIMARY KEY, parent INT DEFAULT 1 REFERENCES parent ON DELETE SET DEFAULT)");

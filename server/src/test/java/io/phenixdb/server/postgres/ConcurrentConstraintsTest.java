@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Constraints that take no lock on a key still hold between concurrent transactions. */
+/** Constraints hold against rows that the snapshot of a transaction lacks. */
 class ConcurrentConstraintsTest {
   private static RunningServer server;
 
@@ -54,8 +54,16 @@ class ConcurrentConstraintsTest {
       one.execute("BEGIN");
       two.execute("BEGIN ISOLATION LEVEL REPEATABLE READ");
       one.execute(earlier);
-      two.execute(later);
+      two.execute("SELECT 1; SET LOCAL lock_timeout = 1; SAVEPOINT early");
+      one.execute("SET CONSTRAINTS ALL IMMEDIATE");
+      assertEquals(
+          "55P03",
+          assertThrows(
+                  SQLException.class, () -> two.execute("SET CONSTRAINTS ALL IMMEDIATE; " + later))
+              .getSQLState());
+      two.execute("ROLLBACK TO early");
       one.execute("COMMIT");
+      two.execute(later);
       return assertThrows(SQLException.class, () -> two.execute("COMMIT")).getSQLState();
     }
   }

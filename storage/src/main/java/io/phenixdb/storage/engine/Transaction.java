@@ -334,6 +334,11 @@ public interface Transaction extends AutoCloseable {
   @Since(1)
   default void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {}
 
+  /** Takes the locks of {@link #update} or {@link #delete} ahead of it, and fails like it. */
+  @MethodId(1106)
+  @Since(1)
+  default void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {}
+
   /** Locks a table in one of the two modes that the nodes of every release know. */
   @MethodId(-1130122455)
   void lock(TableDefinition table, LockStrength strength, boolean atOnce);

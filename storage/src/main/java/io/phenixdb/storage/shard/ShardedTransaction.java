@@ -248,6 +248,12 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
+    RowGroup.of(rowIds, rowIds.length)
+        .forEach(group -> on(group.shard()).lockForWrite(table, group.localIds(rowIds), deletes));
+  }
+
+  @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
     new ShardedKeyLocks(branches, routing.writing(table)).lock(key, values, action);
   }

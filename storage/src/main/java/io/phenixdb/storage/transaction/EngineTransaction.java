@@ -610,6 +610,13 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   @Override
+  public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
+    checkWritable();
+    schemaLocks.write(table);
+    rowLocks.lockForWrite(table, rowIds, rowIds.length, deletes);
+  }
+
+  @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
     checkWritable();
     schemaLocks.write(table);

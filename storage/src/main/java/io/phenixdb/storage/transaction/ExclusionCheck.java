@@ -47,12 +47,20 @@ final class ExclusionCheck {
 
     /** All of them. */
     long[] all();
+
+    /** Whether a row that takes part in a violation stays as it is. It may wait to find out. */
+    default boolean stays(long rowId) {
+      return true;
+    }
   }
 
   /** The values of a row that are not compared for equality. */
-  private record Member(long rowId, List<RangeKey> ranges, List<ByteBuffer> others) {
-    boolean conflictsWith(Member other) {
-      return IntStream.range(0, ranges.size())
+  private record Member(long rowId, List<RangeKey> ranges, List<ByteBuffer> others)
+      implements OverlapLocks.Extent {
+    @Override
+    public boolean conflictsWith(OverlapLocks.Extent extent) {
+      return extent instanceof Member other
+          && IntStream.range(0, ranges.size())
               .allMatch(i -> ranges.get(i).overlaps(other.ranges.get(i)))
           && IntStream.range(0, others.size())
               .noneMatch(i -> others.get(i).equals(other.others.get(i)));
@@ -76,7 +84,7 @@ final class ExclusionCheck {
    */
   void check(long[] rowIds, Rows rows) {
     if (equal.isEmpty()) {
-      checkGroup(rowIds.length == 0 ? rowIds : rows.all());
+      checkGroup(rowIds.length == 0 ? rowIds : rows.all(), rows);
       return;
     }
     BiFunction<ColumnVector[], Integer, long[]> groups = rows.byKey(equal);
@@ -88,9 +96,26 @@ final class ExclusionCheck {
         if (!ForeignKeys.anyNull(key, row) && !checked.remove(part[row])) {
           long[] group = groups.apply(key, row);
           if (group.length > 1) {
-            checkGroup(group);
+            checkGroup(group, rows);
             Arrays.stream(group).forEach(checked::add);
           }
+        }
+      }
+    }
+  }
+
+  /**
+   * Waits for the open transactions whose rows conflict with some own rows, and shows those to
+   * later ones.
+   */
+  void lock(long[] rowIds, OverlapLocks locks) {
+    for (int from = 0; from < rowIds.length; from += FETCHED_ROWS) {
+      List<Member> members = members(part(rowIds, from));
+      ColumnVector[] key = fetch(members.stream().mapToLong(Member::rowId).toArray(), equal);
+      for (int row = 0; row < members.size(); row++) {
+        if (!ForeignKeys.anyNull(key, row)) {
+          locks.take(
+              OverlapLocks.Group.of(table, index.name().name(), equal, key, row), members.get(row));
         }
       }
     }
@@ -106,7 +131,7 @@ final class ExclusionCheck {
         reader.peek(rowIds, rowIds.length, columns, new ScanStatistics()));
   }
 
-  private void checkGroup(long[] rowIds) {
+  private void checkGroup(long[] rowIds, Rows rows) {
     List<Member> members = members(rowIds);
     if (!overlapping.isEmpty()) {
       members.sort((left, right) -> left.ranges.getFirst().compareLower(right.ranges.getFirst()));
@@ -117,7 +142,7 @@ final class ExclusionCheck {
         if (!overlapping.isEmpty() && !first.ranges.getFirst().overlaps(second.ranges.getFirst())) {
           break;
         }
-        if (first.conflictsWith(second)) {
+        if (first.conflictsWith(second) && rows.stays(first.rowId) && rows.stays(second.rowId)) {
           // An own row has a negative id, and its values are no secret of another user.
           throw violation(Math.min(first.rowId, second.rowId));
         }

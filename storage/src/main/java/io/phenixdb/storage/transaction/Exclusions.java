@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.state.DatabaseState;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when exclusion constraints and deferrable keys are checked: at the end of a statement
@@ -66,12 +68,92 @@ final class Exclusions {
               ConstraintScope scope =
                   transaction.scopeOf(
                       table, constraint.columns(index, IndexConstraint.Operator.EQUAL));
-              new ExclusionCheck(scope.rows().reader(table), index)
-                  .check(
-                      Arrays.stream(rowIds).map(scope::rowId).toArray(), new Visible(scope, table));
+              ExclusionCheck check = new ExclusionCheck(scope.rows().reader(table), index);
+              if (scope instanceof LocalScope
+                  && !ChangedKeys.isRedefined(table, writes.catalog(), writes.base())) {
+                checkAndLock(transaction, table, check, rowIds);
+              } else {
+                check.check(
+                    Arrays.stream(rowIds).map(scope::rowId).toArray(), new Visible(scope, table));
+              }
             }
           }
         });
+  }
+
+  /**
+   * The rows are shown after the first check, since the writer that it waits for may show the same
+   * values.
+   */
+  private static void checkAndLock(
+      EngineTransaction transaction, TableDefinition table, ExclusionCheck check, long[] rowIds) {
+
+    if (!transaction.actsOnLatestRows()
+        || !(transaction.reader(table).store() instanceof TableStore store)) {
+      check.check(rowIds, new Visible(new LocalScope(transaction), table));
+      check.lock(rowIds, transaction.keyLocks().overlaps());
+      return;
+    }
+    Current rows = new Current(transaction, store, table);
+    check.check(rowIds, rows);
+    check.lock(rowIds, transaction.keyLocks().overlaps());
+    do {
+      rows = rows.renewed();
+      if (rows != null) {
+        check.check(rowIds, rows);
+      }
+    } while (rows != null && rows.hasSkipped);
+  }
+
+  /**
+   * The rows as they are committed now. A violation first waits for the writer of the other row.
+   */
+  private static final class Current implements ExclusionCheck.Rows {
+    private final EngineTransaction transaction;
+    private final Latest latest;
+
+    /** Whether a row was replaced during the check, so that its new version is unchecked. */
+    private boolean hasSkipped;
+
+    Current(EngineTransaction transaction, TableStore store, TableDefinition table) {
+      this.transaction = transaction;
+      this.latest =
+          new Latest(
+              transaction,
+              store,
+              table,
+              transaction.writeSet().table(table.id()),
+              transaction.system().state().published().timestamp());
+    }
+
+    /** The rows after later commits, or null if there are none. */
+    @Nullable Current renewed() {
+      return hasSkipped || latest.store.lastCommitTimestamp() > latest.timestamp
+          ? new Current(transaction, latest.store, latest.table)
+          : null;
+    }
+
+    @Override
+    public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
+      return new LatestRows(
+              transaction, transaction.reader(latest.table), new KeyProbe(latest.table, ordinals))
+          ::findAll;
+    }
+
+    @Override
+    public long[] all() {
+      return latest.all();
+    }
+
+    @Override
+    public boolean stays(long rowId) {
+      boolean stays =
+          rowId < 0
+              || !transaction.locks().await(new Claim(latest.table.id(), rowId))
+              || latest.store.standing(rowId);
+      hasSkipped |= !stays;
+      return stays;
+    }
   }
 
   /** The rows written since a position that still stand, for each table that has constraints. */

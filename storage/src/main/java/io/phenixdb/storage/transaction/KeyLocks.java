@@ -38,10 +38,19 @@ final class KeyLocks {
   private final List<OpenKeys> counted = new ArrayList<>(0);
 
   private int lockCount;
+  private @Nullable OverlapLocks overlaps;
 
   KeyLocks(EngineTransaction transaction) {
     this.transaction = transaction;
     this.locks = transaction.locks();
+  }
+
+  /** The same for the constraints that compare more than equal keys. */
+  OverlapLocks overlaps() {
+    if (overlaps == null) {
+      overlaps = new OverlapLocks(transaction);
+    }
+    return overlaps;
   }
 
   /** Some values of one unique key. */
@@ -310,6 +319,9 @@ final class KeyLocks {
 
   /** Withdraws the rows from a position of the write set on, before they are rolled back. */
   void rollbackTo(int position) {
+    if (overlaps != null) {
+      overlaps.rollbackTo(position);
+    }
     WriteSet writes = transaction.writeSet();
     for (Iterator<PublishedKeys> all = published.iterator(); all.hasNext(); ) {
       PublishedKeys mine = all.next();
@@ -334,6 +346,9 @@ final class KeyLocks {
 
   /** Called once the commit is applied or the transaction is rolled back. */
   void end() {
+    if (overlaps != null) {
+      overlaps.rollbackTo(0);
+    }
     published.forEach(this::remove);
     counted.forEach(open -> open.lockers.decrementAndGet());
   }

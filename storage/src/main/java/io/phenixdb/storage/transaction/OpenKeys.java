@@ -1,7 +1,9 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.lock.Claim;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OpenKeys {
   final List<PublishedKeys> inserted = new CopyOnWriteArrayList<>();
   final List<PublishedShares> shared = new CopyOnWriteArrayList<>();
+
+  /** The rows of {@link OverlapLocks}, by group and marker. Guarded by this object. */
+  final Map<OverlapLocks.Group, Map<Claim, List<OverlapLocks.Extent>>> extents = new HashMap<>();
 
   /** The transactions that have locked single new keys. */
   final AtomicInteger lockers = new AtomicInteger();

@@ -97,7 +97,14 @@ final class PeriodKeys {
       long[] own = Arrays.copyOfRange(written, from, Math.min(written.length, from + CHECKED_ROWS));
       Batch rows = transaction.reader(table).fetch(own, own.length, ordinals, new ScanStatistics());
       Batch keys = rows.project(keyPositions);
-      long[][] sameKey = lookup.findAll(keys);
+      boolean local = scope instanceof LocalScope;
+      if (local) {
+        lock(transaction, table, key, keyColumns(ordinals), rows);
+      }
+      long[][] sameKey =
+          local && transaction.actsOnLatestRows()
+              ? latest(transaction, table, keyColumns(ordinals), keys)
+              : lookup.findAll(keys);
 
       long[] others =
           Arrays.stream(sameKey).flatMapToLong(Arrays::stream).distinct().sorted().toArray();
@@ -119,6 +126,48 @@ final class PeriodKeys {
         }
       }
     }
+  }
+
+  private record Validity(long start, long end) implements OverlapLocks.Extent {
+    @Override
+    public boolean conflictsWith(OverlapLocks.Extent extent) {
+      return extent instanceof Validity other && start < other.end && other.start < end;
+    }
+  }
+
+  /**
+   * Waits for open transactions with overlapping rows. The rows have the key's columns and then the
+   * period.
+   */
+  private static void lock(
+      EngineTransaction transaction,
+      TableDefinition table,
+      ValidTime.Key key,
+      List<Integer> ordinals,
+      Batch rows) {
+    ColumnVector[] values = TransactionReader.columns(rows);
+    LongColumn starts = (LongColumn) values[ordinals.size()];
+    LongColumn ends = (LongColumn) values[ordinals.size() + 1];
+    for (int row = 0; row < rows.size(); row++) {
+      if (!ForeignKeys.anyNull(values, row)) {
+        transaction
+            .keyLocks()
+            .overlaps()
+            .take(
+                OverlapLocks.Group.of(table, key.name(), ordinals, values, row),
+                new Validity(starts.get(row), ends.get(row)));
+      }
+    }
+  }
+
+  private static long[][] latest(
+      EngineTransaction transaction, TableDefinition table, List<Integer> ordinals, Batch keys) {
+    LatestRows rows =
+        new LatestRows(transaction, transaction.reader(table), new KeyProbe(table, ordinals));
+    ColumnVector[] values = TransactionReader.columns(keys);
+    return IntStream.range(0, keys.size())
+        .mapToObj(row -> rows.findAll(values, row))
+        .toArray(long[][]::new);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
