@@ -170,7 +170,7 @@ final class KeyLocks {
           publisher = publisher(keys, row, row + 1);
         }
       }
-      boolean absent = keys.find(row) == 0;
+      boolean absent = !keys.latest.mayHaveAny(keys.values, keys.rows) || keys.find(row) == 0;
       if (absent && publisher == null) {
         lockCount++;
         return true;
@@ -244,6 +244,9 @@ final class KeyLocks {
   }
 
   private @Nullable Claim publisher(Keys keys, int from, int to) {
+    if (keys.open.inserted.isEmpty()) {
+      return null;
+    }
     for (PublishedKeys other : keys.open.inserted) {
       if (other.isOver(keys.latest)
           && !published.contains(other)
@@ -349,7 +352,9 @@ final class KeyLocks {
     if (overlaps != null) {
       overlaps.rollbackTo(0);
     }
-    published.forEach(this::remove);
+    while (!published.isEmpty()) {
+      remove(published.removeLast());
+    }
     counted.forEach(open -> open.lockers.decrementAndGet());
   }
 }

@@ -35,6 +35,10 @@ final class RowKeys {
     return new RowKeys(transaction, table, new long[] {rowId}, 1);
   }
 
+  boolean isOwn(int row) {
+    return rowIds[row] < 0;
+  }
+
   Claim claim(int row) {
     return new Claim(table.id(), rowIds[row]);
   }

@@ -121,7 +121,7 @@ final class RowLocks {
 
   /** Locks a row or its newest version, and returns whether the row is locked and unchanged. */
   private boolean lock(RowKeys rows, int row, Request request) {
-    if (rows.claim(row).rowId() < 0) {
+    if (rows.isOwn(row)) {
       long replaced = request.excludesSharers ? rows.predecessor(row) : 0;
       return replaced == 0 || lock(rows.other(replaced), 0, request);
     }
