@@ -128,7 +128,7 @@ final class ClusterAccess implements ShardAccess {
     if (name == null) {
       name = node.callers().acquire(caller);
     }
-    return name.text;
+    return name.text + NamedCaller.suffix(caller);
   }
 
   private synchronized void releaseName() {

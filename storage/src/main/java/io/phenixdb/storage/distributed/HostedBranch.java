@@ -112,7 +112,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   @Override
   public void setCaller(String caller, boolean ofOneStatement) {
-    transaction().setCaller(caller, new Wait(), ofOneStatement);
+    transaction().setCaller(new NamedCaller(caller), new Wait(), ofOneStatement);
   }
 
   @Override
