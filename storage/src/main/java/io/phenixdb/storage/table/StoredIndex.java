@@ -75,7 +75,7 @@ public final class StoredIndex {
       long from = Math.max(builtBelow, ordered.files().below());
       long below = Math.min(limit, store.settledBelow());
       if (spill.isFull(from == 0 ? store.liveRows() : below - from)) {
-        ordered.moveToFiles(below);
+        spill.moveToFiles(index, below);
       } else if (index.isHashed()) {
         hash(from, below);
       } else {
