@@ -4,6 +4,7 @@ import static io.phenixdb.cluster.LocalNodes.run;
 import static io.phenixdb.cluster.ShardedCluster.inThread;
 import static io.phenixdb.cluster.ShardedCluster.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,7 +101,7 @@ class ShardTransactionsTest extends ShardedClusterFixture {
     String sql =
         "SELECT COUNT(*) WHERE " + holder.id() + " = ANY (pg_blocking_pids(" + waiter.id() + "))";
     while (cluster.read(0, sql) == 0) {
-      Thread.onSpinWait();
+      assertFalse(Thread.interrupted(), "the session does not wait");
     }
   }
 
@@ -230,6 +231,18 @@ class ShardTransactionsTest extends ShardedClusterFixture {
     }
   }
 
+  /** The same if the second statement waits for the first; returns its SQLSTATE. */
+  private String afterWait(String level, String first, String second) {
+    try (Session left = cluster.connect(0, "BEGIN ISOLATION LEVEL " + level, first);
+        Session right = cluster.connect(1, "BEGIN ISOLATION LEVEL " + level)) {
+      CompletableFuture<String> waiting = inThread(() -> state(right, second));
+      awaitBlocked(right, left);
+      run(left, "COMMIT");
+      return waiting.join();
+    }
+  }
+
+  @Timeout(120)
   @Test
   void constraintsHoldBetweenConcurrentCommitsOnDifferentShards() {
     cluster.createAccounts("parent");
@@ -242,9 +255,10 @@ class ShardTransactionsTest extends ShardedClusterFixture {
     String delete = "DELETE FROM parent WHERE id = ";
     String level = "REPEATABLE READ";
     assertEquals(
-        "23505", race(level, insert.formatted(one, two, "a"), insert.formatted(two, two, "a")));
-    assertEquals("23503", race(level, delete + three, insert.formatted(two, three, "b")));
-    assertEquals("23503", race(level, insert.formatted(two, one, "b"), delete + one));
+        "23505",
+        afterWait(level, insert.formatted(one, two, "a"), insert.formatted(two, two, "a")));
+    assertEquals("23503", afterWait(level, delete + three, insert.formatted(two, three, "b")));
+    assertEquals("23503", afterWait(level, insert.formatted(two, one, "b"), delete + one));
     // The child's shard has another row of the parent table, but not its parent.
     assertEquals(
         "", race(level, deposit("parent", 1), "UPDATE child SET visits = 1 WHERE id = " + one));
