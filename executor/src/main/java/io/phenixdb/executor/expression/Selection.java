@@ -4,7 +4,9 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.batch.NullBits;
+import io.phenixdb.storage.batch.RowSizes;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Rows of a batch for which a condition is true. */
 public final class Selection {
@@ -41,6 +43,27 @@ public final class Selection {
       positions[i] = i;
     }
     return condition.filter(rows, positions, size, context);
+  }
+
+  /**
+   * The same for the pairs of a join, which may repeat long values more often than fits in a batch.
+   */
+  public static int pairPositions(
+      Evaluator condition, Batch pairs, int[] positions, EvaluationContext context) {
+    if (!(pairs.rowSizes() instanceof int[] sizes)) {
+      return positions(condition, pairs, positions, context);
+    }
+    int count = 0;
+    for (int from = 0; from < sizes.length; ) {
+      int[] rows = IntStream.range(from, RowSizes.batchEnd(sizes, from)).toArray();
+      int[] passed = new int[rows.length];
+      int found = positions(condition, pairs.select(rows, rows.length), passed, context);
+      for (int i = 0; i < found; i++) {
+        positions[count++] = from + passed[i];
+      }
+      from += rows.length;
+    }
+    return count;
   }
 
   /**

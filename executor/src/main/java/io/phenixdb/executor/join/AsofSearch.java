@@ -128,7 +128,9 @@ final class AsofSearch {
       }
       int[] passed = new int[pairs];
       Batch tried = side.pairs(left, lefts, candidates, pairs);
-      for (int i = Selection.positions(filter.whole(), tried, passed, context) - 1; i >= 0; i--) {
+      for (int i = Selection.pairPositions(filter.whole(), tried, passed, context) - 1;
+          i >= 0;
+          i--) {
         found[lefts[passed[i]]] = candidates[passed[i]];
       }
       int kept = 0;

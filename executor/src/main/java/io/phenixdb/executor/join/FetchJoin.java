@@ -60,7 +60,7 @@ record FetchJoin(
       int[] positions = Arrays.copyOfRange(lefts, first, first + some.length);
       int[] passed = new int[some.length];
       int count =
-          Selection.positions(
+          Selection.pairPositions(
               test, left.select(positions, some.length).beside(fetch(some)), passed, context);
       for (int i = 0; i < count; i++, kept++) {
         lefts[kept] = positions[passed[i]];

@@ -220,7 +220,7 @@ final class HashJoinCursor implements BatchCursor {
     Evaluator condition = join.condition();
     if (condition != null && pairs != null) {
       int[] passed = new int[count];
-      int passedCount = Selection.positions(condition, pairs, passed, context);
+      int passedCount = Selection.pairPositions(condition, pairs, passed, context);
       for (int i = 0; i < passedCount; i++) {
         mark(lefts[passed[i]], rights[passed[i]]);
       }

@@ -50,7 +50,7 @@ public final class JoinedRows {
         all[i] = i;
       }
       Batch pairs = pairs(left, leftPositions, right, all, candidates);
-      count = Selection.positions(condition, pairs, passed, context);
+      count = Selection.pairPositions(condition, pairs, passed, context);
     }
     return switch (kind) {
       case INNER -> inner(left, leftPositions, right, passed, count);

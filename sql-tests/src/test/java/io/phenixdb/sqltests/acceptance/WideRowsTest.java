@@ -53,11 +53,19 @@ class WideRowsTest {
   }
 
   @Test
-  void aLongConstantIsNotCopiedIntoAWholeBatch() throws Exception {
+  void aLongValueIsNotCopiedIntoAWholeBatch() throws Exception {
     try (ServerProcess server = start(HEAP);
         Connection connection = server.connect()) {
       run(connection, TABLE, "INSERT INTO doc SELECT i, i FROM generate_series(1, 3000) g(i)");
       String constant = "'" + "ab".repeat(50_000) + "'";
+      run(connection, "CREATE TABLE one AS SELECT " + constant + " AS s");
+      for (String key : List.of("", " AND sign(k) = sign(ascii(s))")) {
+        assertEquals(
+            3000,
+            number(
+                connection,
+                "SELECT count(*) FROM one JOIN doc ON s || k > CAST(id AS TEXT)" + key));
+      }
       for (String value : List.of("coalesce(body, %s)", "CASE WHEN k > 0 THEN %s END", "%s || k")) {
         assertEquals(
             3000,
