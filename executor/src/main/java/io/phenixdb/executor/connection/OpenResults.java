@@ -18,6 +18,12 @@ final class OpenResults {
     /** The transaction is about to commit: reads what it still needs. */
     void transactionCommits();
 
+    /**
+     * The transaction is about to write or take a new snapshot: reads what it could not read
+     * afterwards.
+     */
+    default void viewChanges() {}
+
     /** The transaction was rolled back, or the session ends: it ends too. */
     void transactionEnded();
   }
@@ -29,6 +35,12 @@ final class OpenResults {
   void unbind(TransactionBound result) {
     if (!bound.remove(result)) {
       held.remove(result);
+    }
+  }
+
+  void beforeViewChanges() {
+    if (!bound.isEmpty()) {
+      List.copyOf(bound).forEach(TransactionBound::viewChanges);
     }
   }
 

@@ -6,6 +6,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.physical.Effects;
+import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
@@ -27,11 +29,13 @@ final class QueryResult implements Result, TransactionBound {
   private final RunningStatement statement;
   private final ExecutionContext context;
   private final List<ResultColumn> columns;
+  private final PhysicalPlan plan;
   private BatchCursor cursor;
   private RowLimit limit;
   private final Deque<Batch> ahead = new ArrayDeque<>();
   private boolean effective;
   private boolean materialized;
+  private boolean reading;
   private boolean ended;
   private boolean transactionEnded;
 
@@ -46,6 +50,7 @@ final class QueryResult implements Result, TransactionBound {
       long maxRows) {
     this.statement = statement;
     this.context = context;
+    this.plan = plan.plan();
     this.cursor = plan.open(context);
     this.columns = columns;
     this.limit = new RowLimit(maxRows);
@@ -124,7 +129,13 @@ final class QueryResult implements Result, TransactionBound {
       return null;
     }
     statement.activity().cancellation().check();
-    Batch batch = cursor.next();
+    Batch batch;
+    reading = true;
+    try {
+      batch = cursor.next();
+    } finally {
+      reading = false;
+    }
     if (batch == null) {
       statement.exhausted();
       return null;
@@ -137,9 +148,27 @@ final class QueryResult implements Result, TransactionBound {
     return taken;
   }
 
+  /**
+   * A scan that has begun keeps its snapshot, so it goes on streaming. Lookups and later scans
+   * would not.
+   */
+  @Override
+  public void viewChanges() {
+    if (!materialized
+        && !reading
+        && Effects.readsTables(plan)
+        && !(limit.taken() > 0 && Effects.isSingleScan(plan))) {
+      materialize();
+    }
+  }
+
   @Override
   public void transactionCommits() {
-    if (ended) {
+    materialize();
+  }
+
+  private void materialize() {
+    if (ended || materialized) {
       return;
     }
     statement.time().resume();

@@ -178,6 +178,9 @@ final class TransactionScope {
     if (writes && readOnly()) {
       throw readOnlyViolation();
     }
+    if (writes) {
+      results.beforeViewChanges();
+    }
     startStatement(transaction, reads);
     markInStatement(transaction.position());
     return StatementUnit.within(transaction, this, writes);
@@ -193,6 +196,9 @@ final class TransactionScope {
   }
 
   private void startStatement(Transaction transaction, boolean reads) {
+    if (transaction.isolation().hasStatementSnapshots()) {
+      results.beforeViewChanges();
+    }
     try {
       takeSnapshot(transaction);
     } catch (DatabaseException failure) {

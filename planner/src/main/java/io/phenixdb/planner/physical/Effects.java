@@ -49,6 +49,20 @@ public final class Effects {
             .anyMatch(Effects::readsTables);
   }
 
+  /**
+   * Whether a plan is one scan of a table, whose rows are filtered and computed without reading any
+   * other.
+   */
+  public static boolean isSingleScan(PhysicalPlan plan) {
+    return SubqueryPlans.of(plan).isEmpty()
+        && switch (plan) {
+          case PhysicalPlan.SegmentScan _ -> true;
+          case PhysicalPlan.Project _, PhysicalPlan.Filter _, PhysicalPlan.Limit _ ->
+              isSingleScan(plan.inputs().getFirst());
+          default -> false;
+        };
+  }
+
   /** Whether a plan calls a function that is interpreted, of those that pass a test. */
   public static boolean callsRoutine(PhysicalPlan plan, Predicate<FunctionDefinition> test) {
     return of(

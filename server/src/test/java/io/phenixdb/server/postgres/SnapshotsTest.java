@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.phenixdb.server.postgres.Clients.Client;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,26 @@ class SnapshotsTest {
     a.run("BEGIN ISOLATION LEVEL " + level + "; SELECT 1");
     b.run("DELETE FROM t");
     assertEquals("6", a.ask("SELECT sum(n) FROM t"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "t",
+        "t ORDER BY id",
+        "t UNION ALL SELECT n FROM t",
+        "generate_series(1, 20000) g(i) JOIN t ON id = i"
+      })
+  void aCursorKeepsItsRowsDuringLaterStatements(String from) {
+    c.run("INSERT INTO t SELECT i, 0 FROM generate_series(4, 20000) g(i)");
+    for (Client writer : List.of(a, b)) {
+      String expected = c.ask("SELECT n FROM " + from);
+      String first = a.ask("BEGIN; DECLARE k CURSOR FOR SELECT n FROM " + from + "; FETCH k");
+      writer.run("UPDATE t SET n = n + 1");
+      a.run("SELECT count(*) FROM t");
+      c.run("CHECKPOINT");
+      assertEquals(expected, first + ";" + a.ask("FETCH ALL k; COMMIT"));
+    }
   }
 
   @Test
