@@ -54,6 +54,9 @@ final class IntentionLocks {
   /** Closes the path of a table until a holder is released, and passes on the locks that it has. */
   void close(long tableId, LockHolder closer, Consumer<Entry> moved) {
     closed.incrementAndGet(partition(tableId));
+    if (closer.closedTables.isEmpty()) {
+      closer.closedTables = new ArrayList<>();
+    }
     closer.closedTables.add(tableId);
     for (Stripe stripe : stripes) {
       synchronized (stripe) {

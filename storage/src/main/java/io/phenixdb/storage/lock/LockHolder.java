@@ -2,6 +2,7 @@ package io.phenixdb.storage.lock;
 
 import io.phenixdb.storage.engine.LockMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -10,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /** A transaction, or the advisory locks of a session: what it holds, and what it waits for. */
 public final class LockHolder implements LockTable.Entry {
   /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
-  final List<Claim> claims = new ArrayList<>();
+  final List<Claim> claims = new ArrayList<>(2);
 
   /** Where its intention locks are noted. Confined to the transaction's thread. */
   IntentionLocks.@Nullable Stripe stripe;
 
   /** The tables whose fast path it has closed. Confined to the transaction's thread. */
-  final List<Long> closedTables = new ArrayList<>(0);
+  List<Long> closedTables = List.of();
 
   /** Locks that it has gone on without. Confined to the transaction's thread. */
-  private final List<Claim> untaken = new ArrayList<>(0);
+  private List<Claim> untaken = List.of();
 
   /** Locks that others have asked for too; guarded by the table's mutex. */
-  final Set<LockQueue> queues = new LinkedHashSet<>();
+  Set<LockQueue> queues = Collections.emptySet();
 
   /** What it waits for, guarded by the table's mutex. */
   @Nullable Waiter waiting;
@@ -58,6 +59,9 @@ public final class LockHolder implements LockTable.Entry {
 
   /** Notes a lock that would have been waited for in vain. */
   void goOnWithout(Claim claim) {
+    if (untaken.isEmpty()) {
+      untaken = new ArrayList<>();
+    }
     untaken.add(claim);
   }
 
@@ -85,6 +89,9 @@ public final class LockHolder implements LockTable.Entry {
   }
 
   void join(LockQueue queue) {
+    if (!contended) {
+      queues = new LinkedHashSet<>();
+    }
     queues.add(queue);
     contended = true;
   }

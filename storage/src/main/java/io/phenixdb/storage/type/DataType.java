@@ -143,6 +143,22 @@ public record DataType(
     this(kind, precision, scale, element, component, null, null, null);
   }
 
+  /** Nearly all comparisons are of a type with itself. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other
+        || (other instanceof DataType type
+            && kind == type.kind
+            && precision == type.precision
+            && scale == type.scale
+            && element == type.element
+            && extension == type.extension
+            && Objects.equals(component, type.component)
+            && Objects.equals(enumeration, type.enumeration)
+            && Objects.equals(row, type.row)
+            && Objects.equals(collation, type.collation));
+  }
+
   /** An enumeration. */
   public static DataType of(EnumType enumeration) {
     return new DataType(TypeKind.ENUM, UNBOUNDED, 0, null, null, enumeration, null, null);

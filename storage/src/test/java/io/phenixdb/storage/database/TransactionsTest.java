@@ -137,7 +137,9 @@ class TransactionsTest {
         Transaction emptying = begin(engine)) {
       emptying.truncate(ACCOUNT);
       emptying.commit();
-      assertState(SqlState.UNIQUE_VIOLATION, () -> Tables.insert(before, ACCOUNT, row(1, 0, null)));
+      // Its snapshot would have the key twice.
+      assertState(
+          SqlState.SERIALIZATION_FAILURE, () -> Tables.insert(before, ACCOUNT, row(1, 0, null)));
     }
     try (Transaction after = begin(engine)) {
       Tables.insert(after, ACCOUNT, row(1, 0, null));
