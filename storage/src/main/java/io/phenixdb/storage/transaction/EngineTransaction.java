@@ -1,8 +1,6 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -30,20 +28,15 @@ import io.phenixdb.storage.indexing.GraphIndex;
 import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.read.GraphReader;
 import io.phenixdb.storage.read.PartitionedScan;
-import io.phenixdb.storage.read.RowSource;
 import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.read.TextReader;
-import io.phenixdb.storage.read.UncommittedRows;
 import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SequenceState;
 import io.phenixdb.storage.state.SnapshotRegistry;
-import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
-import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -56,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * The transaction of an engine. Confined to one thread at a time; the sequencer reads its write set
  * during {@link #commit} on the same thread.
  */
-final class EngineTransaction implements Transaction, RowSource {
+final class EngineTransaction implements Transaction {
   private long id;
   private final IsolationLevel isolation;
   private final boolean readOnly;
@@ -143,6 +136,10 @@ final class EngineTransaction implements Transaction, RowSource {
 
   TransactionSystem system() {
     return system;
+  }
+
+  TransactionReaders readers() {
+    return readers;
   }
 
   RowChanges changes() {
@@ -473,32 +470,12 @@ final class EngineTransaction implements Transaction, RowSource {
 
   @Override
   public @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
-    TableStore store = readsCommitted(table.id()) ? state.table(table.id()) : null;
-    return store == null
-        ? null
-        : TableScan.partition(
-            store,
-            table,
-            ColumnSelection.of(table, request.columns()),
-            snapshotTimestamp(),
-            request,
-            most);
+    return readers.partition(table, request, most);
   }
 
   @Override
   public @Nullable TableReader readElsewhere(TableDefinition table) {
-    return readsCommitted(table.id())
-        ? new TransactionReader(this, table, state.table(table.id()))
-        : null;
-  }
-
-  /**
-   * Whether committed rows alone, read without this transaction's knowledge, are what it sees of a
-   * table: it has none of its own, and need not note what it reads.
-   */
-  boolean readsCommitted(long tableId) {
-    checkActive();
-    return isolation != IsolationLevel.SERIALIZABLE && writes.find(tableId) == null;
+    return readers.readElsewhere(table);
   }
 
   TableReads reads(long tableId) {
@@ -510,52 +487,21 @@ final class EngineTransaction implements Transaction, RowSource {
   }
 
   @Override
-  public TableReader reader(long tableId) {
-    TableDefinition table = writes.catalog().table(tableId);
-    if (table == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_TABLE, "the table with id " + tableId + " does not exist");
-    }
-    if (isolation == IsolationLevel.SERIALIZABLE) {
-      // Derived indexes propose rows by all that there is.
-      reads(tableId).addAll();
-    }
-    return read(table);
-  }
-
-  @Override
-  public @Nullable TableReader learnedReader(long tableId) {
-    TableDefinition table = writes.catalog().table(tableId);
-    return table == null ? null : reader(table);
-  }
-
-  @Override
   public boolean hasRowsOf(long tableId) {
     TableWriteSet own = writes.find(tableId);
     return own != null && own.ordinals() > 0;
   }
 
   @Override
-  public UncommittedRows ownRows(long tableId) {
-    long[] rowIds = ownRowIds(tableId);
-    return rowIds.length == 0 ? UncommittedRows.NONE : UncommittedRows.of(reader(tableId), rowIds);
-  }
-
-  long[] ownRowIds(long tableId) {
-    TableWriteSet own = writes.find(tableId);
-    return own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
-  }
-
-  @Override
   public VectorReader read(VectorIndexDefinition index) {
     checkActive();
-    return system.factory().reader(index, privateIndexes.find(index, writes, pin), this);
+    return system.factory().reader(index, privateIndexes.find(index, writes, pin), readers);
   }
 
   @Override
   public TextReader read(TextIndexDefinition index) {
     checkActive();
-    return system.factory().reader(index, privateIndexes.find(index, writes, pin), this);
+    return system.factory().reader(index, privateIndexes.find(index, writes, pin), readers);
   }
 
   /** The adjacency of a graph; for any thread that reads for this transaction. */
@@ -566,7 +512,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public GraphReader read(PropertyGraphDefinition graph) {
     checkActive();
-    return system.factory().reader(graph, graphIndex(graph), this);
+    return system.factory().reader(graph, graphIndex(graph), readers);
   }
 
   @Override
@@ -590,16 +536,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait) {
     checkWritable();
-    if (rowId < 0) {
-      return true; // its own
-    }
-    if (rowId != PLACEMENT) {
-      schemaLocks.lockForRows(table, strength);
-    }
-    Claim claim = new Claim(table.id(), rowId);
-    boolean taken = wait ? locks.take(claim, strength) : locks.tryTake(claim, strength);
-    // Whoever had the lock before may have changed the row, and gave it back after that.
-    return taken && (rowId == PLACEMENT || reader(table).standing(rowId));
+    return rowLocks.claim(table, rowId, strength, wait);
   }
 
   @Override
@@ -626,12 +563,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void share(TableDefinition table, long[] rowIds) {
     checkWritable();
-    changes.requireStanding(table, rowIds, rowIds.length);
-    for (long rowId : rowIds) {
-      if (rowId > 0) {
-        locks.unwritten().add(new Claim(table.id(), rowId), LockStrength.SHARED);
-      }
-    }
+    rowLocks.share(table, rowIds);
   }
 
   @Override
@@ -660,12 +592,7 @@ final class EngineTransaction implements Transaction, RowSource {
   @Override
   public void truncate(TableDefinition table) {
     checkWritable();
-    try (BatchCursor cursor =
-        reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics())) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        delete(table, ((LongColumn) batch.column(0)).values(), batch.size());
-      }
-    }
+    changes.truncate(table);
   }
 
   @Override

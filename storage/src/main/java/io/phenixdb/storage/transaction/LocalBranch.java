@@ -223,7 +223,7 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public long[] ownRowIds(TableDefinition table) {
-    return local.ownRowIds(table.id());
+    return local.readers().ownRowIds(table.id());
   }
 
   @Override

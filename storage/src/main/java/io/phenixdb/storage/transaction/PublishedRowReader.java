@@ -148,7 +148,7 @@ final class PublishedRowReader implements PointReader {
   private boolean readsCommitted(Transaction transaction) {
     return transaction instanceof EngineTransaction own
         && own.catalog() == catalog
-        && own.readsCommitted(tableId)
+        && own.readers().readsCommitted(tableId)
         && system.recorder() == null;
   }
 

@@ -1,10 +1,14 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.List;
@@ -184,6 +188,16 @@ final class RowChanges {
     } catch (DatabaseException e) {
       transaction.undo(position);
       throw e;
+    }
+  }
+
+  void truncate(TableDefinition table) {
+
+    try (BatchCursor cursor =
+        transaction.reader(table).scan(ScanRequest.of(ScanRequest.ROW_ID), new ScanStatistics())) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        transaction.delete(table, ((LongColumn) batch.column(0)).values(), batch.size());
+      }
     }
   }
 }

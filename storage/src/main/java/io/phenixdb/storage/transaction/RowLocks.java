@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.RowLockMode;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
@@ -266,5 +267,31 @@ final class RowLocks {
         "a row of table "
             + table.name()
             + " was changed by a concurrent transaction; run the transaction again");
+  }
+
+  /** As {@link Transaction#claim}. */
+  boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait) {
+
+    if (rowId < 0) {
+      return true; // its own
+    }
+    if (rowId != Transaction.PLACEMENT) {
+      transaction.schemaLocks().lockForRows(table, strength);
+    }
+    Claim claim = new Claim(table.id(), rowId);
+    boolean taken = wait ? locks.take(claim, strength) : locks.tryTake(claim, strength);
+    // Whoever had the lock before may have changed the row, and gave it back after that.
+    return taken && (rowId == Transaction.PLACEMENT || transaction.reader(table).standing(rowId));
+  }
+
+  /** As {@link Transaction#share}. */
+  void share(TableDefinition table, long[] rowIds) {
+
+    transaction.changes().requireStanding(table, rowIds, rowIds.length);
+    for (long rowId : rowIds) {
+      if (rowId > 0) {
+        locks.unwritten().add(new Claim(table.id(), rowId), LockStrength.SHARED);
+      }
+    }
   }
 }

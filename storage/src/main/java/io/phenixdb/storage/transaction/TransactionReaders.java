@@ -1,13 +1,24 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.PartitionedScan;
+import io.phenixdb.storage.read.RowSource;
+import io.phenixdb.storage.read.ScanRequest;
+import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.read.UncommittedRows;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.TableScan;
+import io.phenixdb.storage.table.TableStore;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction's reader for each table. Confined to the transaction's thread. */
-final class TransactionReaders {
+final class TransactionReaders implements RowSource {
   private final EngineTransaction transaction;
   private final DatabaseState state;
 
@@ -44,5 +55,65 @@ final class TransactionReaders {
   void clear() {
     first = null;
     others = Map.of();
+  }
+
+  @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
+    TableStore store = readsCommitted(table.id()) ? state.table(table.id()) : null;
+    return store == null
+        ? null
+        : TableScan.partition(
+            store,
+            table,
+            ColumnSelection.of(table, request.columns()),
+            transaction.snapshotTimestamp(),
+            request,
+            most);
+  }
+
+  @Nullable TableReader readElsewhere(TableDefinition table) {
+    return readsCommitted(table.id())
+        ? new TransactionReader(transaction, table, state.table(table.id()))
+        : null;
+  }
+
+  /**
+   * Whether committed rows alone, read without this transaction's knowledge, are what it sees of a
+   * table: it has none of its own, and need not note what it reads.
+   */
+  boolean readsCommitted(long tableId) {
+    transaction.checkActive();
+    return transaction.isolation() != IsolationLevel.SERIALIZABLE
+        && transaction.writeSet().find(tableId) == null;
+  }
+
+  @Override
+  public TableReader reader(long tableId) {
+    TableDefinition table = transaction.writeSet().catalog().table(tableId);
+    if (table == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_TABLE, "the table with id " + tableId + " does not exist");
+    }
+    if (transaction.isolation() == IsolationLevel.SERIALIZABLE) {
+      // Derived indexes propose rows by all that there is.
+      transaction.reads(tableId).addAll();
+    }
+    return transaction.read(table);
+  }
+
+  @Override
+  public @Nullable TableReader learnedReader(long tableId) {
+    TableDefinition table = transaction.writeSet().catalog().table(tableId);
+    return table == null ? null : of(table);
+  }
+
+  @Override
+  public UncommittedRows ownRows(long tableId) {
+    long[] rowIds = ownRowIds(tableId);
+    return rowIds.length == 0 ? UncommittedRows.NONE : UncommittedRows.of(reader(tableId), rowIds);
+  }
+
+  long[] ownRowIds(long tableId) {
+    TableWriteSet own = transaction.writeSet().find(tableId);
+    return own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
   }
 }
