@@ -247,8 +247,7 @@ public final class CommitSequencer {
   CompletableFuture<LogPosition> enqueue(
       Staged staged, @Nullable LogRecord prepare, Durability durability) {
     EngineTransaction transaction = staged.transaction();
-    recentLocks.add(transaction.locks().unwritten(), staged.effects().commitTimestamp());
-    recentLocks.add(transaction.rowLocks().explicit(), staged.effects().commitTimestamp());
+
     transaction.locks().handDown(new Successors(transaction.writeSet(), staged.effects()));
     List<LogRecord> records = staged.records();
     if (records == null) {
@@ -274,6 +273,8 @@ public final class CommitSequencer {
             durable,
             staged.room());
     flight.distributed = distributed;
+    recentLocks.add(staged.transaction().locks().unwritten(), flight.timestamp, durable);
+    recentLocks.add(staged.transaction().rowLocks().explicit(), flight.timestamp, durable);
     if (staged.transaction().serial() instanceof SerialOrder.Member member) {
       member.commitsAt(flight.timestamp, flight.done);
     }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.lock.Claim;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -12,23 +13,36 @@ import java.util.concurrent.ConcurrentHashMap;
  * what was locked. Thread-safe for reading; one thread at a time may add and forget.
  */
 final class RecentLocks {
-  private final Map<Lock, Long> lastCommits = new ConcurrentHashMap<>();
+  private final Map<Lock, Commit> lastCommits = new ConcurrentHashMap<>();
   private final Queue<Commit> order = new ArrayDeque<>();
 
   private record Lock(Claim claim, LockStrength strength) {}
 
-  private record Commit(Lock lock, long timestamp) {}
+  /**
+   * A commit that has held a lock.
+   *
+   * @param earlier the timestamp of the one before it, or 0
+   */
+  private record Commit(Lock lock, long timestamp, CompletableFuture<?> durable, long earlier) {
+    /**
+     * A commit that the log has refused does not count: no snapshot might ever reach its timestamp.
+     */
+    long lastHeld() {
+      return durable.isCompletedExceptionally() ? earlier : timestamp;
+    }
+  }
 
   /** A transaction commits at a timestamp above all before it. */
-  void add(HeldLocks locks, long timestamp) {
+  void add(HeldLocks locks, long timestamp, CompletableFuture<?> durable) {
     if (locks.isEmpty()) {
       return;
     }
     for (LockStrength strength : LockStrength.values()) {
       for (Claim claim : locks.of(strength)) {
         Lock lock = new Lock(claim, strength);
-        lastCommits.put(lock, timestamp);
-        order.add(new Commit(lock, timestamp));
+        Commit commit = new Commit(lock, timestamp, durable, lastHeld(lock));
+        lastCommits.put(lock, commit);
+        order.add(commit);
       }
     }
   }
@@ -39,7 +53,7 @@ final class RecentLocks {
         head != null && head.timestamp <= oldest;
         head = order.peek()) {
       order.remove();
-      lastCommits.remove(head.lock, head.timestamp);
+      lastCommits.remove(head.lock, head);
     }
   }
 
@@ -54,7 +68,10 @@ final class RecentLocks {
   }
 
   private boolean heldSince(Claim claim, LockStrength strength, long snapshot) {
-    Long timestamp = lastCommits.get(new Lock(claim, strength));
-    return timestamp != null && timestamp > snapshot;
+    return lastHeld(new Lock(claim, strength)) > snapshot;
+  }
+
+  private long lastHeld(Lock lock) {
+    return lastCommits.get(lock) instanceof Commit last ? last.lastHeld() : 0;
   }
 }
