@@ -249,6 +249,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
+    branches.lockAtHome(table, LockStrength.EXCLUSIVE);
     RowGroup.of(rowIds, rowIds.length)
         .forEach(group -> on(group.shard()).lockForWrite(table, group.localIds(rowIds), deletes));
   }
