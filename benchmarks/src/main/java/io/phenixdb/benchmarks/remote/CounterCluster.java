@@ -35,8 +35,11 @@ record CounterCluster(LocalCluster servers, Statement admin, ShardClient client,
     List<Place> places =
         new ArrayList<>(Place.inZones(List.of("a", "b", "c", "d"), List.of("-Xmx1g")));
     Place spare = places.removeLast();
+    // A quick run shares the machine with tests, where a stalled leader must not cause a failover.
+    List<String> options =
+        bench.scale().isQuick() ? List.of("--election-timeout-ms=3000") : List.of();
     try (LocalCluster servers =
-            LocalCluster.startAt(bench.newDirectory("shard-cluster-" + shards), places, List.of());
+            LocalCluster.startAt(bench.newDirectory("shard-cluster-" + shards), places, options);
         Connection connection = DriverManager.getConnection(servers.url());
         Statement admin = connection.createStatement()) {
       admin.execute("ALTER DATABASE ADD SHARDS " + shards);
