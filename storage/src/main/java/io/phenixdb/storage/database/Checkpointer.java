@@ -18,6 +18,7 @@ import io.phenixdb.storage.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.manifest.Manifest.TableFiles;
 import io.phenixdb.storage.manifest.ManifestFile;
 import io.phenixdb.storage.report.HeatClass;
+import io.phenixdb.storage.schedule.BulkWork;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
@@ -350,7 +351,7 @@ final class Checkpointer {
     for (TableStore store : state.tables()) {
       SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
       try {
-        store.keys().maintain(this::betweenApplies);
+        store.keys().maintain(this::betweenApplies, transactions.pacer());
       } finally {
         state.snapshots().unpin(pin);
       }
@@ -368,11 +369,11 @@ final class Checkpointer {
     SegmentRewrite rewrite = new SegmentRewrite(depot, store, table, segmentRows);
     for (Segment patched : store.columns().beginCheckpoint(table)) {
       store.columns().beginRewrite();
-      swap(
-          store,
-          List.of(patched),
-          0,
-          rewrite.write(store.segmentRowIds(patched, oldest), Placement.of(patched)));
+      List<Segment> copies =
+          BulkWork.call(
+              transactions.pacer(),
+              () -> rewrite.write(store.segmentRowIds(patched, oldest), Placement.of(patched)));
+      swap(store, List.of(patched), 0, copies);
     }
     store.columns().beginRewrite();
     Placement target = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);

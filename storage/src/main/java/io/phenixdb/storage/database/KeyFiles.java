@@ -4,6 +4,7 @@ import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.file.Disk.DiskFile;
+import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
 import io.phenixdb.storage.key.KeyRuns;
@@ -285,6 +286,9 @@ final class KeyFiles implements SavedKeys {
         MemorySegment.copy(content, ValueLayout.JAVA_BYTE, from, chunk, 0, length);
         crc.update(chunk, 0, length);
         out.write(from, chunk, 0, length);
+        if ((from + length) % ScratchFiles.SYNC_BYTES == 0) {
+          out.force(); // One large write-back would stall the commit log.
+        }
       }
     }
     return new RunFile(name, run.entries(), content.byteSize(), crc.getValue());

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.schedule.BulkWork;
 import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableStore;
@@ -51,7 +52,7 @@ final class SegmentRewrite {
       throws IOException {
     TableDefinition written = store.columns().toWrite(table);
     ColumnSelection all = ColumnSelection.all(written);
-    long kept = placement.tier() == Tier.HOT ? depot.keptBytes() : 0;
+    long kept = placement.tier() == Tier.HOT && !BulkWork.isCurrent() ? depot.keptBytes() : 0;
     int end = Math.min(rowIds.length, start + segmentRows);
     int from = start;
     try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept)) {
@@ -60,6 +61,7 @@ final class SegmentRewrite {
             CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end));
         draft.add(block);
         from += block.size();
+        BulkWork.pace();
       }
       segments.add(draft.finish());
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.file;
 
+import io.phenixdb.storage.schedule.BulkWork;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * process ends; its place on the disk is free again when nobody holds its memory. Thread-safe.
  */
 public final class ScratchFiles {
+  /** A large file is synced after each so many bytes. */
+  public static final int SYNC_BYTES = 4 << 20;
+
+  private static final int LARGE_BYTES = 64 << 20;
   private static final int CACHE_LINE_BYTES = 64;
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int COPY_BYTES = 1 << 20;
@@ -104,6 +109,7 @@ public final class ScratchFiles {
       buffer.flip();
       sink.write(buffer);
       buffer.clear();
+      BulkWork.pace();
     }
   }
 
@@ -181,6 +187,32 @@ public final class ScratchFiles {
     }
   }
 
+  /**
+   * Writes large files, and those of {@link BulkWork}, to the disk in small steps. The operating
+   * system would write them in one burst, and the syncs of the commit log would wait for that.
+   */
+  private static final class FileSink implements Sink {
+    private final FileChannel channel;
+    private long bytesUntilSync;
+
+    FileSink(FileChannel channel, boolean immutable) {
+      this.channel = channel;
+      this.bytesUntilSync =
+          !immutable ? Long.MAX_VALUE : BulkWork.isCurrent() ? SYNC_BYTES : LARGE_BYTES;
+    }
+
+    @Override
+    public void write(ByteBuffer bytes) throws IOException {
+      while (bytes.hasRemaining()) {
+        bytesUntilSync -= channel.write(bytes);
+      }
+      if (bytesUntilSync <= 0) {
+        channel.force(false);
+        bytesUntilSync = SYNC_BYTES;
+      }
+    }
+  }
+
   private static MemorySegment map(Path folder, Content content, FileChannel.MapMode mode)
       throws IOException {
     return UninterruptedMapping.of(() -> {
@@ -192,12 +224,7 @@ public final class ScratchFiles {
               StandardOpenOption.READ,
               StandardOpenOption.WRITE,
               StandardOpenOption.DELETE_ON_CLOSE)) {
-        Output out =
-            new Output(bytes -> {
-              while (bytes.hasRemaining()) {
-                channel.write(bytes);
-              }
-            });
+        Output out = new Output(new FileSink(channel, mode == FileChannel.MapMode.READ_ONLY));
         content.write(out);
         out.flush();
         return channel.map(mode, 0, channel.size(), Arena.ofAuto());

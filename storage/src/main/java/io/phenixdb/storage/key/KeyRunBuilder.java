@@ -41,7 +41,9 @@ public final class KeyRunBuilder {
   public void add(KeyEncoder key, long rowId) throws IOException {
     pending.add(key.key(), rowId);
     if (pending.count() == maxEntries || pending.restBytes() > maxRestBytes) {
+      int entries = pending.count();
       flush();
+      pending = new HeapRun.Writer(entries, 0); // The next run is likely to be as large.
     }
   }
 

@@ -131,6 +131,11 @@ public final class OrderedIndex {
     rows.resized();
   }
 
+  /** Whether a reader waits for {@link #sortNewRows}. */
+  public boolean isAwaited() {
+    return lock.hasQueuedThreads();
+  }
+
   private void mergeSmallRuns(List<KeyRun> heap) {
     List<KeyRun> small = heap.subList(heap.size() > MAX_HEAP_RUNS ? 0 : large(heap), heap.size());
     int from = KeyRuns.firstOfSmall(small);

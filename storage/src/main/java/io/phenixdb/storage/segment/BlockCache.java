@@ -3,6 +3,7 @@ package io.phenixdb.storage.segment;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.codec.BlockCodec;
 import io.phenixdb.storage.report.EngineMetrics;
+import io.phenixdb.storage.schedule.BulkWork;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * lookups need. Departures: sizes are bytes, and the ghosts of evicted blocks stay in the slots of
  * their segment instead of a table of their own.
  *
+ * <p>What {@link BulkWork} decodes passes through a small ring instead, like PostgreSQL's buffer
+ * access strategies. Those blocks evict nothing, and become garbage before the collector promotes
+ * them.
+ *
  * <p>A read touches no lock and no hash table: a segment keeps its blocks in an array ({@link
  * Slots}), and counts their reads in another. A read does not touch the entries of the queues,
  * which lie all over the heap. Only who decodes takes the lock.
@@ -36,6 +41,7 @@ public final class BlockCache {
   private static final long SLOT_BYTES = 256;
 
   private static final int PROBATION_SHARE = 10;
+  private static final int RING_SHARE = 128;
   private static final int MAX_READS = 3;
 
   /** Rows that are read one by one of a block before it is decoded, while there is room for it. */
@@ -56,6 +62,12 @@ public final class BlockCache {
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<Entry> probation = new ArrayDeque<>();
   private final ArrayDeque<Entry> main = new ArrayDeque<>();
+  private final ArrayDeque<Entry> ring = new ArrayDeque<>();
+  private long ringBytes;
+
+  /** Bytes that have left the ring. */
+  private long passedBytes;
+
   private long probationBytes;
   private long mainBytes;
   private long evictedBytes;
@@ -90,8 +102,9 @@ public final class BlockCache {
     long bytes;
 
     boolean inMain;
+    boolean inRing;
 
-    /** What the cache had evicted by the time at which this one was. */
+    /** What the cache or the ring had evicted by the time at which this one was. */
     long evictedAt;
 
     Entry(Slots holder, int slot, long bytes) {
@@ -235,7 +248,16 @@ public final class BlockCache {
         }
         Entry before = entries[slot];
         enter(entry, column, 0);
-        if (before != null && evictedBytes - before.evictedAt < limit) {
+        // A block that is soon read again is no part of a scan.
+        boolean reread =
+            before != null
+                && before.inRing
+                && passedBytes - before.evictedAt < limit / PROBATION_SHARE;
+        if (BulkWork.isCurrent() && !reread) {
+          entry.inRing = true;
+          ring.add(entry);
+          ringBytes += entry.bytes;
+        } else if (before != null && !before.inRing && evictedBytes - before.evictedAt < limit) {
           enterMain(entry);
         } else {
           probation.add(entry);
@@ -329,7 +351,9 @@ public final class BlockCache {
 
   /** Its queue drops what is left of it when its turn comes. */
   private void forget(Entry entry) {
-    if (entry.inMain) {
+    if (entry.inRing) {
+      ringBytes -= entry.bytes;
+    } else if (entry.inMain) {
       mainBytes -= entry.bytes;
     } else {
       probationBytes -= entry.bytes;
@@ -346,8 +370,15 @@ public final class BlockCache {
 
   /** Evicts until the limit holds. Under the lock. */
   private void evict() {
+    while (ringBytes > limit / RING_SHARE) {
+      Entry entry = ring.remove();
+      ringBytes -= entry.bytes;
+      passedBytes += entry.bytes;
+      entry.evictedAt = passedBytes;
+      entry.removeColumn();
+    }
     full = probationBytes + mainBytes > limit - limit / LIMIT_SHARE;
-    while (probationBytes + mainBytes > limit) {
+    while (probationBytes + mainBytes + ringBytes > limit) {
       if (main.isEmpty() || probationBytes > limit / PROBATION_SHARE) {
         evictFromProbation();
       } else {
@@ -427,7 +458,7 @@ public final class BlockCache {
   public long usedBytes() {
     lock.lock();
     try {
-      return probationBytes + mainBytes;
+      return probationBytes + mainBytes + ringBytes;
     } finally {
       lock.unlock();
     }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.state;
 
 import io.phenixdb.storage.engine.SchemaChange;
+import io.phenixdb.storage.schedule.BulkWork;
 
 /** Counts the rows that a schema change reads. Confined to one thread. */
 public final class RowProgress {
@@ -21,6 +22,7 @@ public final class RowProgress {
 
   /** Rows were read. Throws if the change was cancelled. */
   public void read(long more) {
+    BulkWork.pace();
     rows += more;
     watcher.progress(Math.min(rows, total), total);
   }

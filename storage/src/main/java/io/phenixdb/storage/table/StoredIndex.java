@@ -7,7 +7,10 @@ import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.KeyRunBuilder;
 import io.phenixdb.storage.key.OrderedIndex;
+import io.phenixdb.storage.schedule.BulkWork;
+import io.phenixdb.storage.schedule.Pacer;
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +27,8 @@ public final class StoredIndex {
   /** Told how many rows were read while the index is first built. */
   private volatile LongConsumer progress = rows -> {};
 
-  /** Whether the index counts against the memory budget. Guarded by this. */
-  private boolean adopted;
+  /** Whether the index counts against the memory budget. Written under its lock. */
+  private volatile boolean adopted;
 
   private volatile boolean wasAdopted;
 
@@ -84,6 +87,32 @@ public final class StoredIndex {
       builtBelow = below;
     } finally {
       progress = rows -> {};
+    }
+  }
+
+  /** Whether its table has adopted it without {@link #build}. */
+  boolean isDeferred() {
+    return builtBelow == 0;
+  }
+
+  /** Sorts such an index in the background. It stops if the index is dropped. */
+  void buildDeferred(Pacer pacer) {
+    OrderedIndex ordered = index.ordered();
+    Thread builder = Thread.currentThread();
+    progress =
+        _ -> {
+          if (!adopted && builder.equals(Thread.currentThread())) {
+            throw new CancellationException();
+          }
+          BulkWork.pace();
+        };
+    try {
+      BulkWork.run(pacer, () -> !ordered.isAwaited(), ordered::sortNewRows);
+      builtBelow = store.settledBelow();
+    } catch (CancellationException dropped) {
+      // A reader with an older snapshot sorts the rows itself.
+    } finally {
+      progress = _ -> {};
     }
   }
 

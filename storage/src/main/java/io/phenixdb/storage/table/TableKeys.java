@@ -12,6 +12,7 @@ import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.key.KeyIndex;
 import io.phenixdb.storage.key.KeyRuns;
 import io.phenixdb.storage.key.OrderedIndex;
+import io.phenixdb.storage.schedule.Pacer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -196,7 +197,7 @@ public final class TableKeys {
    *
    * @param betweenApplies runs an action of the writer
    */
-  public void maintain(Consumer<Runnable> betweenApplies) {
+  public void maintain(Consumer<Runnable> betweenApplies, Pacer pacer) {
     for (StoredIndex index : indexes) {
       index.index().ordered().hashBusyRuns();
     }
@@ -222,7 +223,9 @@ public final class TableKeys {
         postponed = true;
       } else {
         long start = System.nanoTime();
-        if (unsorted >= MIN_SORTED_ROWS) {
+        if (index.isDeferred()) {
+          index.buildDeferred(pacer);
+        } else if (unsorted >= MIN_SORTED_ROWS) {
           ordered.sortNewRows();
         }
         if (unread && !ordered.isBloated(liveRows)) {

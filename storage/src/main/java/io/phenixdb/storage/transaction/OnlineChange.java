@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.schedule.BulkWork;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.IndexBuilds;
 import io.phenixdb.storage.state.RowProgress;
@@ -106,7 +107,8 @@ final class OnlineChange implements SchemaChange {
     progress.expect(state.liveRows(table.id()));
     try {
       // At the transaction's own snapshot, whose rows it may read later.
-      backfill.run(Watermark.START, progress);
+      BulkWork.run(
+          transaction.system().pacer(), () -> !few, () -> backfill.run(Watermark.START, progress));
     } catch (DatabaseException e) {
       if (few
           && e.state()
@@ -186,7 +188,10 @@ final class OnlineChange implements SchemaChange {
       lost += rows < least ? 0 : 1;
       least = Math.min(least, rows);
       locks.reserve();
-      reached = round(tables, indexes, reached);
+      reached =
+          lost == 0 && rows > LATE_ROWS
+              ? pacedRound(tables, indexes, reached)
+              : round(tables, indexes, reached);
     }
     return reached;
   }
@@ -200,6 +205,10 @@ final class OnlineChange implements SchemaChange {
       }
     }
     return rows;
+  }
+
+  private Watermark pacedRound(Set<Long> tables, IndexBuilds indexes, Watermark since) {
+    return BulkWork.call(transaction.system().pacer(), () -> round(tables, indexes, since));
   }
 
   private Watermark round(Set<Long> tables, IndexBuilds indexes, Watermark since) {

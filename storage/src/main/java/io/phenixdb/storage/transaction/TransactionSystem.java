@@ -14,6 +14,7 @@ import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.indexing.DerivedIndexFactory;
 import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.lock.LockTable;
+import io.phenixdb.storage.schedule.Pacer;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.StoredRowReader;
@@ -41,6 +42,7 @@ public final class TransactionSystem {
   private final AtomicLong nextObjectId;
   private final AtomicLong privateVersion = new AtomicLong();
   private final LongAdder commits = new LongAdder();
+  private final Pacer pacer = new Pacer(this::commits);
   private final LongAdder rollbacks = new LongAdder();
   private final LongAdder conflicts = new LongAdder();
   private final LongAdder rejections = new LongAdder();
@@ -392,5 +394,10 @@ public final class TransactionSystem {
   /** Serialization failures so far. */
   public long conflicts() {
     return conflicts.sum() + sequencer.conflicts();
+  }
+
+  /** Paces long schema changes and the background work that they cause. */
+  public Pacer pacer() {
+    return pacer;
   }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.codec.BlockCodec;
+import io.phenixdb.storage.schedule.BulkWork;
+import io.phenixdb.storage.schedule.Pacer;
 import io.phenixdb.storage.type.DataType;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,6 +57,26 @@ class BlockCacheTest {
     for (int slot = 0; slot < 50; slot++) {
       assertNotNull(lookups.peek(slot), "block " + slot);
     }
+  }
+
+  @Test
+  void bulkWorkKeepsOnlyTheBlocksThatItReadsAgainSoon() {
+    BlockCache cache = new BlockCache(1_280 * BLOCK_BYTES);
+    BlockCache.Slots scanned = cache.slots(1, 1_000);
+    BlockCache.Slots lookups = cache.slots(2, 50);
+    BulkWork.run(
+        new Pacer(() -> 0),
+        () -> false,
+        () -> {
+          for (int step = 0; step < 2_000; step++) {
+            scanned.get(step % 1_000, BlockCacheTest::decode);
+            lookups.get(step % 50, BlockCacheTest::decode);
+          }
+        });
+    assertEquals(10, scanned.held().length);
+    assertEquals(50, lookups.held().length);
+    scanned.release();
+    assertEquals(50 * BLOCK_BYTES, cache.usedBytes());
   }
 
   @Test
