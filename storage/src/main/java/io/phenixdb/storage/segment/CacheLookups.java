@@ -1,7 +1,6 @@
 package io.phenixdb.storage.segment;
 
 import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +24,9 @@ public final class CacheLookups {
   }
 
   /**
-   * As {@link Segment#residentColumn} for several columns of one block; a negative id is passed
-   * over. The hits are counted once at the end, because an atomic counter would keep the cache
-   * misses from overlapping.
+   * As {@link Segment#residentColumn} for several columns of one block; a negative id or a column
+   * that the segment lacks is passed over. The hits are counted once at the end, because an atomic
+   * counter would keep the cache misses from overlapping.
    */
   public static void readColumns(
       Segment segment,
@@ -41,8 +40,6 @@ public final class CacheLookups {
       if (slot >= 0) {
         columns[i] = segment.cached().peekUncounted(slot);
         hits += columns[i] == null ? 0 : 1;
-      } else if (columnIds[i] >= 0) {
-        columns[i] = NullColumns.of(types[i], segment.blockRows(block));
       }
     }
     for (int i = 0; i < columnIds.length; i++) {

@@ -16,7 +16,7 @@ final class SingleRow {
 
   /**
    * The selected columns of a row, with one value each. An element is null for a pseudo-column and
-   * for a column that is not in memory.
+   * for a column that is not in memory or is newer than the block.
    */
   static @Nullable ColumnVector[] ofResidentColumns(
       ColumnSelection selection, RowBlock block, int offset) {
@@ -28,7 +28,7 @@ final class SingleRow {
       CacheLookups.readColumns(stored.segment(), stored.number(), ids, selection.types(), columns);
     } else {
       for (int i = 0; i < ids.length; i++) {
-        columns[i] = ids[i] < 0 ? null : selection.resident(i, block);
+        columns[i] = ids[i] < 0 || !block.has(ids[i]) ? null : selection.resident(i, block);
       }
     }
     long[] loaded = new long[ids.length];
