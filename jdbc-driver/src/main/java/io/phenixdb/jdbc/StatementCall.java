@@ -2,9 +2,7 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.SQLException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The call that a statement is in, so that a cancel from another thread reaches it: one that
@@ -17,7 +15,9 @@ final class StatementCall {
   /** After so long the database knows of the cancel, and the statement takes its time. */
   private static final long LAST_PAUSE_MILLIS = 640;
 
-  private volatile @Nullable CountDownLatch end;
+  /** Counts the starts and ends of calls, so it is odd during one. Only the caller writes it. */
+  private final AtomicInteger steps = new AtomicInteger();
+
   private volatile boolean called;
   private volatile boolean cancelledEarly;
 
@@ -27,7 +27,7 @@ final class StatementCall {
    * @throws SQLException 57014 when it was cancelled before
    */
   void begin() throws SQLException {
-    end = new CountDownLatch(1);
+    steps.setRelease((steps.getPlain() + 1) | 1);
     if (!called) {
       called = true;
       if (cancelledEarly) {
@@ -37,28 +37,29 @@ final class StatementCall {
   }
 
   void end() {
-    CountDownLatch ended = end;
-    end = null;
-    if (ended != null) {
-      ended.countDown();
-    }
+    steps.setRelease((steps.getPlain() + 1) & ~1);
   }
 
   /** Cancels the call that is under way, if any. */
   void cancel(Failures.Action cancel) throws SQLException {
     cancelledEarly = !called;
-    CountDownLatch ended = end;
+    int call = steps.get();
     cancel.run();
     long pause = FIRST_PAUSE_MILLIS;
     try {
-      while (ended != null
-          && pause <= LAST_PAUSE_MILLIS
-          && !ended.await(pause, TimeUnit.MILLISECONDS)) {
+      while ((call & 1) != 0 && pause <= LAST_PAUSE_MILLIS && !endsWithin(call, pause)) {
         cancel.run();
         pause *= 2;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private boolean endsWithin(int call, long millis) throws InterruptedException {
+    for (long waited = 0; waited < millis && steps.get() == call; waited++) {
+      Thread.sleep(1);
+    }
+    return steps.get() != call;
   }
 }

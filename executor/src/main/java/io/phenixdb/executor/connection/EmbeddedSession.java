@@ -24,9 +24,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -61,7 +58,7 @@ public final class EmbeddedSession implements TransactionalSession {
   private final StatementPreparer preparer;
   private final StatementExecutor executor;
   private final Runnable onClose;
-  private final Set<StatementActivity> running = ConcurrentHashMap.newKeySet();
+  private final RunningStatements running = new RunningStatements();
   private final ReentrantLock lock = new ReentrantLock();
   private SessionView view;
   private ValueConversion values;
@@ -195,7 +192,7 @@ public final class EmbeddedSession implements TransactionalSession {
     return view;
   }
 
-  Collection<StatementActivity> activities() {
+  RunningStatements activities() {
     return running;
   }
 
@@ -531,12 +528,12 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public Collection<StatementActivity> running() {
-    return List.copyOf(running);
+    return running.list();
   }
 
   @Override
   public void cancel() {
-    for (StatementActivity statement : running) {
+    for (StatementActivity statement : running.list()) {
       statement.cancellation().cancel();
     }
   }

@@ -91,6 +91,10 @@ public enum PostgresType {
   private static final Map<Long, PostgresType> BY_OID =
       Arrays.stream(values()).collect(Collectors.toMap(PostgresType::oid, Function.identity()));
 
+  private static final Map<Long, PostgresType> BY_ARRAY_OID =
+      Arrays.stream(values())
+          .filter(type -> type.arrayOid != 0)
+          .collect(Collectors.toMap(type -> (long) type.arrayOid, Function.identity()));
   private static final Map<String, PostgresType> BY_NAME =
       Arrays.stream(values())
           .collect(Collectors.toMap(PostgresType::typeName, Function.identity()));
@@ -124,10 +128,7 @@ public enum PostgresType {
 
   /** The built-in type whose arrays have an OID, or null. */
   public static @Nullable PostgresType elementOf(long arrayOid) {
-    return Arrays.stream(values())
-        .filter(type -> arrayOid != 0 && type.arrayOid == arrayOid)
-        .findFirst()
-        .orElse(null);
+    return BY_ARRAY_OID.get(arrayOid);
   }
 
   /** The type that values of one of ours have there; null for arrays and enumerations. */

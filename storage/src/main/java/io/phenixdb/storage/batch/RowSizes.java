@@ -35,17 +35,15 @@ public final class RowSizes {
 
   /** The same for some rows of one column. */
   public static long bytes(ColumnVector column, int from, int to) {
-    if (column instanceof LongColumn) {
-      return 8L * (to - from); // The usual case is spared the type switch.
+    // Every write calls this several times, and a type switch is slower.
+    if (column instanceof BytesColumn bytes) {
+      return 4L * (to - from) + bytes.byteCount(from, to);
     }
-    return switch (column) {
-      case LongColumn ignored -> 8L * (to - from);
-      case DoubleColumn ignored -> 8L * (to - from);
-      case VectorColumn vectors -> 4L * vectors.dimension() * (to - from);
-      case BytesColumn bytes -> 4L * (to - from) + bytes.byteCount(from, to);
-      case ArrayColumn arrays ->
-          4L * (to - from) + bytes(arrays.elements(), arrays.offsets()[from], arrays.offsets()[to]);
-    };
+    if (column instanceof ArrayColumn arrays) {
+      return 4L * (to - from)
+          + bytes(arrays.elements(), arrays.offsets()[from], arrays.offsets()[to]);
+    }
+    return (column instanceof VectorColumn vectors ? 4L * vectors.dimension() : 8L) * (to - from);
   }
 
   /** The size of a column's value by its row. */

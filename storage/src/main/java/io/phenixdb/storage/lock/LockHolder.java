@@ -6,10 +6,15 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction, or the advisory locks of a session: what it holds, and what it waits for. */
 public final class LockHolder implements LockTable.Entry {
+  // Each transaction sets the field twice, and needs no memory fence for that.
+  private static final AtomicLongFieldUpdater<LockHolder> SESSION =
+      AtomicLongFieldUpdater.newUpdater(LockHolder.class, "sessionId");
+
   /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
   final List<Claim> claims = new ArrayList<>(2);
 
@@ -107,7 +112,7 @@ public final class LockHolder implements LockTable.Entry {
 
   /** Names its session, or 0 for none. */
   public void setSession(long id) {
-    sessionId = id;
+    SESSION.lazySet(this, id);
   }
 
   long sessionId() {

@@ -9,6 +9,7 @@ import io.phenixdb.storage.read.ScanStatistics;
 import io.phenixdb.storage.read.TableReader;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * Finds out which key columns an update really changes. Many programs assign all columns.
@@ -54,14 +55,24 @@ public final class ChangedKeys {
     return changed;
   }
 
-  private static boolean isInKey(TableDefinition table, Integer ordinal) {
+  private static boolean isInKey(TableDefinition table, int ordinal) {
     for (int i = 0; i < table.keyCount(); i++) {
-      if (table.key(i).columns().contains(ordinal)) {
+      if (has(table.key(i).columns(), ordinal)) {
         return true;
       }
     }
     for (int i = 0; i < table.foreignKeys().size(); i++) {
-      if (table.foreignKeys().get(i).columns().contains(ordinal)) {
+      if (has(table.foreignKeys().get(i).columns(), ordinal)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Unlike {@link List#contains}, it makes no virtual call of equals. */
+  private static boolean has(List<Integer> ordinals, int ordinal) {
+    for (int i = 0; i < ordinals.size(); i++) {
+      if (ordinals.get(i) == ordinal) {
         return true;
       }
     }

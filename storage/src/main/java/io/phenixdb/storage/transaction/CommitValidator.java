@@ -171,6 +171,16 @@ final class CommitValidator {
             }
           });
     }
+    boolean overlapped =
+        !inFlight.isEmpty() || state.published().timestamp() > transaction.firstSnapshot();
+    if (overlapped || others != CommitParty.NONE || writes.catalog() != latest) {
+      checkWrites(transaction, latest, others);
+    }
+  }
+
+  private void checkWrites(
+      EngineTransaction transaction, CatalogVersion latest, CommitParty others) {
+    WriteSet writes = transaction.writeSet();
     for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (own.untouched() || table == null) {

@@ -49,8 +49,10 @@ public final class ParameterValue {
 
   /** A value in the binary form of one of our types. That of an enumeration is its label. */
   public static @Nullable Object ofBinary(ClientMessage value, DataType type) {
-    DataType element =
-        type.parts().filter(part -> part.component() == null).findFirst().orElseThrow();
+    DataType element = type;
+    while (element.component() instanceof DataType inner) {
+      element = inner;
+    }
     if (element.definedId() == 0) {
       return ofBinary(value, WireType.oid(type));
     }
