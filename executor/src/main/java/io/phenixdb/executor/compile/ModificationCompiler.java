@@ -14,6 +14,7 @@ import io.phenixdb.executor.modify.WithModifications;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -93,12 +94,28 @@ final class ModificationCompiler {
 
   private RowEvaluators evaluators(ModifyPlan.OfTable plan) {
     return new RowEvaluators(
-        plan.table(), checks(plan.checks()), expressions.compileAll(plan.returning()));
+        plan.table(),
+        checks(plan.checks()),
+        expressions.compileAll(plan.returning()),
+        returnsVersions(plan));
+  }
+
+  private static boolean returnsVersions(ModifyPlan.OfTable plan) {
+    int oldRow =
+        switch (plan) {
+          case ModifyPlan.Update _, ModifyPlan.Delete _ -> plan.input().columns().size() - 1;
+          case ModifyPlan.Insert _, ModifyPlan.Merge _ -> plan.table().columns().size();
+          case ModifyPlan.Lock _ -> Integer.MAX_VALUE;
+        };
+    return plan.returning().stream()
+        .flatMap(each -> ColumnPositions.of(each).stream())
+        .anyMatch(position -> position >= oldRow);
   }
 
   BiFunction<Batch, ExecutionContext, Batch> compile(
       TableDefinition table, ReferentialUpdate plan) {
-    return new RowEvaluators(table, checks(plan.checks()), expressions.compileAll(plan.row()))
+    return new RowEvaluators(
+            table, checks(plan.checks()), expressions.compileAll(plan.row()), false)
         ::completed;
   }
 

@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.DuplicateAction;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;
@@ -35,7 +36,7 @@ final class ConflictRun {
   private final ExecutionContext context;
   private final RowEvaluators.Output output;
   private final TableDefinition table;
-  private final TableReader reader;
+
   private final RowWriter writer;
   private final RowIdTracker written;
 
@@ -50,7 +51,7 @@ final class ConflictRun {
     this.context = context;
     this.output = output;
     this.table = evaluators.table();
-    this.reader = context.transaction().read(table);
+
     this.writer = writer;
     this.written = writer.touched(table);
   }
@@ -58,12 +59,53 @@ final class ConflictRun {
   /** Inserts, updates or skips each row; returns how many were inserted or updated. */
   long add(Batch rows) {
     evaluators.checkPolicies(rows, Rule.INSERT_POLICY, context);
+    try {
+      lockKeys(rows);
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.SERIALIZATION_FAILURE
+          || !context.transaction().isolation().hasStatementSnapshots()
+          || !(writer instanceof DirectWriter)) {
+        throw failure;
+      }
+      return writeAtNewestSnapshot(rows, failure);
+    }
+    return write(rows);
+  }
+
+  /**
+   * Resolves conflicts with rows that were committed after the statement began. Running the
+   * statement again would repeat its defaults and BEFORE triggers.
+   */
+  private long writeAtNewestSnapshot(Batch rows, DatabaseException stale) {
+    Transaction transaction = context.transaction();
+    long definitions = transaction.committedCatalog().version();
+    transaction.saveSnapshot();
+    try {
+      transaction.startStatement();
+      if (transaction.committedCatalog().version() != definitions) {
+        throw stale;
+      }
+      lockKeys(rows);
+      return write(rows);
+    } finally {
+      transaction.restoreSnapshot();
+    }
+  }
+
+  private TableReader reader() {
+    return context.transaction().read(table);
+  }
+
+  private void lockKeys(Batch rows) {
     DuplicateAction action = rule.update() == null ? DuplicateAction.SKIP : DuplicateAction.UPDATE;
     for (int key = 0; key < table.keyCount(); key++) {
       if (rule.key() < 0 || rule.key() == key) {
         context.transaction().lockKeys(table, key, keyColumns(key, rows), action);
       }
     }
+  }
+
+  private long write(Batch rows) {
     return rule.update() == null ? insertNew(rows) : upsert(rows, rule.update());
   }
 
@@ -89,7 +131,7 @@ final class ConflictRun {
     if (count > 0) {
       evaluators.check(fresh, Rule.INSERT_POLICY, context);
       insert(fresh);
-      output.add(fresh);
+      output.add(output.inserted(fresh));
     }
     return count;
   }
@@ -138,7 +180,7 @@ final class ConflictRun {
   private long[] lookup(int key, Batch rows) {
     long[] rowIds = new long[rows.size()];
     Arrays.fill(rowIds, TableReader.NO_ROW);
-    reader.lookup(key, keyColumns(key, rows), rowIds);
+    reader().lookup(key, keyColumns(key, rows), rowIds);
     return rowIds;
   }
 
@@ -203,17 +245,21 @@ final class ConflictRun {
       long[] ids = insert(fresh);
       written.addAll(ids, ids.length);
     }
-    returnInOrder(fresh, inserts, insertCount, changed, updates);
+    returnInOrder(output.inserted(fresh), inserts, insertCount, changed, updates);
     return insertCount + (long) changed.size();
   }
 
   private boolean fitInBatch(long[] existing) {
     long[] rowIds = Arrays.stream(existing).filter(id -> id != TableReader.NO_ROW).toArray();
     int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
-    return reader.batchRows(rowIds, rowIds.length, ordinals, new ScanStatistics()) == rowIds.length;
+    return reader().batchRows(rowIds, rowIds.length, ordinals, new ScanStatistics())
+        == rowIds.length;
   }
 
-  /** Updates existing rows; {@code positions} is cut to those that WHERE let through. */
+  /**
+   * Updates existing rows and returns them for RETURNING; {@code positions} is cut to those that
+   * WHERE let through.
+   */
   private Batch update(
       Batch rows, long[] existing, int[] positions, int count, List<Evaluator> update) {
     int width = table.columns().size();
@@ -226,9 +272,9 @@ final class ConflictRun {
       ordinals[i] = i;
     }
     if (count == 0) {
-      return rows.select(new int[0], 0);
+      return output.updated(rows.select(new int[0], 0), rowIds);
     }
-    Batch old = reader.fetch(rowIds, count, ordinals, new ScanStatistics());
+    Batch old = reader().fetch(rowIds, count, ordinals, new ScanStatistics());
     if (rule.reachable() != null) {
       evaluators.require(rule.reachable(), old, context);
     }
@@ -263,12 +309,13 @@ final class ConflictRun {
       }
     }
     Batch changed = passed.rows();
+    Batch returned = output.updated(changed, rowIds);
     if (changed.size() > 0) {
       evaluators.check(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);
       written.addAll(ids, changed.size());
     }
-    return changed;
+    return returned;
   }
 
   /** Gives the rows to RETURNING in the order in which they were proposed. */
@@ -278,7 +325,8 @@ final class ConflictRun {
     if (evaluators.returning().isEmpty() || total == 0) {
       return;
     }
-    List<DataType> types = table.columns().stream().map(column -> column.type()).toList();
+    List<DataType> types =
+        IntStream.range(0, fresh.width()).mapToObj(i -> fresh.column(i).type()).toList();
     Batch all = Columns.concat(List.of(fresh, changed), types);
     int[] order = new int[total];
     int nextInsert = 0;

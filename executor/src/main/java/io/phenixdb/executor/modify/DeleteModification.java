@@ -36,7 +36,7 @@ public final class DeleteModification extends Modification {
         rows = withIds(rows, 0, rowIds);
         writer.delete(evaluators.table(), rowIds);
         if (!evaluators.returning().isEmpty()) {
-          output.add(columns(rows, 1, rows.width() - 1));
+          output.add(output.deleted(columns(rows, 1, rows.width() - 1)));
         }
         count += rows.size();
       }

@@ -105,7 +105,7 @@ public final class InsertModification extends Modification {
         }
         evaluators.check(rows, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), rows);
-        output.add(rows);
+        output.add(output.inserted(rows));
         count += rows.size();
       }
 

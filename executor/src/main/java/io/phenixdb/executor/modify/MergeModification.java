@@ -91,7 +91,7 @@ public final class MergeModification extends Modification {
       if (rows.size() > 0) {
         long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
         writer.delete(evaluators.table(), rowIds);
-        output.add(values(withIds(rows, 1, rowIds)));
+        output.add(output.deleted(values(withIds(rows, 1, rowIds))));
         count += rowIds.length;
       }
     }
@@ -101,8 +101,9 @@ public final class MergeModification extends Modification {
         long[] rowIds = targets(rows);
         Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
         evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
+        Batch returned = output.updated(passed.rows(), passed.of(rowIds));
         writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
-        output.add(passed.rows());
+        output.add(returned);
         count += passed.rows().size();
       }
     }
@@ -113,7 +114,7 @@ public final class MergeModification extends Modification {
         evaluators.check(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
         if (returned) {
-          output.add(values);
+          output.add(output.inserted(values));
         }
       }
       return values.size();

@@ -3,23 +3,32 @@ package io.phenixdb.executor.modify;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a modification evaluates over whole rows of its table.
  *
  * @param checks CHECK constraints that must not be false
  * @param returning RETURNING, empty for none
+ * @param returnsVersions whether it reads OLD or NEW
  */
-public record RowEvaluators(TableDefinition table, List<Check> checks, List<Evaluator> returning) {
+public record RowEvaluators(
+    TableDefinition table, List<Check> checks, List<Evaluator> returning, boolean returnsVersions) {
   public RowEvaluators {
     checks = List.copyOf(checks);
     returning = List.copyOf(returning);
@@ -123,6 +132,45 @@ public record RowEvaluators(TableDefinition table, List<Check> checks, List<Eval
 
     Output(ExecutionContext context) {
       this.context = context;
+    }
+
+    /** What {@link #add} takes for inserted rows. */
+    Batch inserted(Batch rows) {
+      return returnsVersions ? withVersions(rows, null, true) : rows;
+    }
+
+    /** The same for the new values of rows that are about to be updated. */
+    Batch updated(Batch rows, long[] rowIds) {
+      if (!returnsVersions || rowIds.length == 0) {
+        return inserted(rows);
+      }
+      int[] all = IntStream.range(0, table.columns().size()).toArray();
+      return withVersions(
+          rows,
+          context.transaction().read(table).fetch(rowIds, rowIds.length, all, new ScanStatistics()),
+          true);
+    }
+
+    /** The same for deleted rows. */
+    Batch deleted(Batch rows) {
+      return returnsVersions ? withVersions(rows, rows, false) : rows;
+    }
+
+    private Batch withVersions(Batch rows, @Nullable Batch old, boolean hasNew) {
+      List<ColumnVector> columns = new ArrayList<>();
+      for (int i = 0; i < rows.width(); i++) {
+        columns.add(rows.column(i));
+      }
+      for (int i = 0; i < table.columns().size(); i++) {
+        columns.add(
+            old == null
+                ? Columns.nulls(table.columns().get(i).type(), rows.size())
+                : old.column(i));
+      }
+      for (boolean present : new boolean[] {old != null, hasNew}) {
+        columns.add(BoxedValues.repeat(DataType.BOOLEAN, present ? 1L : null, rows.size()));
+      }
+      return Batch.of(rows.size(), columns.toArray(ColumnVector[]::new));
     }
 
     void add(Batch rows) {

@@ -57,18 +57,16 @@ public final class UpdateModification extends Modification {
           return;
         }
         evaluators.check(values, Rule.UPDATE_POLICY, context);
+        Batch returned =
+            evaluators.returning().isEmpty()
+                ? values
+                : output.updated(returned(rows, passed), passed.of(rowIds));
         writer.update(
             evaluators.table(),
             passed.of(rowIds),
             values,
             passed.positions() == null ? assigned : null);
-        if (!evaluators.returning().isEmpty()) {
-          Batch returned = columns(rows, 1, rows.width() - 1);
-          output.add(
-              passed.positions() instanceof int[] left
-                  ? withValues(returned.select(left, left.length), values)
-                  : returned);
-        }
+        output.add(returned);
         count += values.size();
       }
 
@@ -89,6 +87,14 @@ public final class UpdateModification extends Modification {
         results.accept(rowIds((LongColumn) batch.column(0)), rows);
       }
     }
+  }
+
+  /** The rows that the triggers have let through, with what RETURNING reads of other tables. */
+  private static Batch returned(Batch input, Triggers.Passed passed) {
+    Batch rows = columns(input, 1, input.width() - 1);
+    return passed.positions() instanceof int[] left
+        ? withValues(rows.select(left, left.length), passed.rows())
+        : rows;
   }
 
   /** Rows with other values in their first columns. */

@@ -172,6 +172,44 @@ class RowAndKeyLocksTest {
   }
 
   @Test
+  void anUpsertThatWaitsEvaluatesItsValuesOnce() {
+    script(first, "CREATE SEQUENCE calls");
+    String upsert =
+        BEGIN + "INSERT INTO parent VALUES (#, NULL, nextval('calls')) ON CONFLICT (id) DO ";
+    String add = upsert + "UPDATE SET n = parent.n + excluded.n";
+    assertWaits("INSERT INTO parent VALUES (3, 'c', 10)", add.replace("#", "3"), "COMMIT", "1");
+    assertWaits("UPDATE parent SET n = n + 100 WHERE id = 3", add.replace("#", "3"), "COMMIT", "1");
+    assertWaits("DELETE FROM parent WHERE id = 1", add.replace("#", "1"), "COMMIT", "1");
+    assertWaits(
+        "INSERT INTO parent VALUES (4, 'd', 0)",
+        upsert.replace("#", "4") + "NOTHING",
+        "COMMIT",
+        "0");
+    assertEquals(
+        "3,0,113,0",
+        value(observer, "SELECT string_agg(CAST(n AS TEXT), ',' ORDER BY id) FROM parent"));
+    assertEquals(5L, value(observer, "SELECT nextval('calls')"));
+  }
+
+  @Test
+  void anUpsertThatWaitsChecksItsConstraintsAndFiresItsTriggers() {
+    create("audit (id INT PRIMARY KEY, was INT)");
+    run(
+        first,
+        "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit VALUES (NEW.n, OLD.n); RETURN NULL; END'");
+    script(
+        first, "CREATE TRIGGER note AFTER UPDATE ON parent FOR EACH ROW EXECUTE FUNCTION note()");
+    String upsert =
+        BEGIN
+            + "INSERT INTO parent VALUES (2, NULL, 0) ON CONFLICT (id) DO UPDATE SET n = parent.n + 1";
+    assertWaits("UPDATE parent SET n = 10 WHERE id = 2", upsert, "COMMIT", "1");
+    assertEquals(10, value(observer, "SELECT was FROM audit WHERE id = 11"));
+    assertWaits(
+        "UPDATE parent SET n = 20 WHERE id = 2", upsert + ", code = 'a'", "COMMIT", "23505");
+    assertWaits("UPDATE parent SET n = 30 WHERE id = 2", upsert + ", id = 9", "COMMIT", "23503");
+  }
+
+  @Test
   void anInsertWaitsForTheDeleterOfItsKey() {
     String delete = "DELETE FROM parent WHERE id = 1";
     String insert = "INSERT INTO parent VALUES (1, NULL, 0)";

@@ -32,6 +32,9 @@ public final class HiddenColumns {
   /** Before its ordinal: a column of a table that is changed through its parent. */
   public static final String OF_HEIR = "$column_";
 
+  /** NULL if the old or new row of a RETURNING clause does not exist. */
+  public static final String PRESENT = "$row_present";
+
   /** The pseudo-columns, in the order in which they stand behind a table's own columns. */
   public static final List<String> PSEUDO_COLUMNS = List.of(ROW_ID, TIER, WRITTEN, LAST_READ);
 
@@ -65,7 +68,7 @@ public final class HiddenColumns {
 
   /** Whether a column name is one of them. */
   public static boolean isHidden(String name) {
-    return name.startsWith("$") && NAMES.matcher(name).matches();
+    return name.startsWith("$") && (name.equals(PRESENT) || NAMES.matcher(name).matches());
   }
 
   /** The hidden column that a name stands for if no other column has it; else null. */

@@ -33,7 +33,7 @@ final class JoinedReturning {
    *
    * @param width how many columns it gives when it is carried; 0 for one over the changed row
    */
-  private record Item(SqlNode node, int width) {}
+  private record Item(SqlNode node, int width, ReturnedVersions versions) {}
 
   private JoinedReturning(List<Item> items, TargetTable target, StatementScope scope) {
     this.items = items;
@@ -62,17 +62,20 @@ final class JoinedReturning {
     List<Item> items = new ArrayList<>();
     boolean any = false;
     for (SqlNode node : nodes) {
-      Tables tables = new Tables(target);
+      ReturnedVersions versions = ReturnedVersions.in(node, target, names(others).toList());
+      boolean asRead = deletes && versions.names().isEmpty();
+      Tables tables = new Tables(target, versions);
       node.accept(tables);
-      if (tables.other && tables.own && !deletes) {
+      if (tables.other && tables.own && !asRead) {
         throw StatementErrors.unsupported(
             node,
-            "an expression of RETURNING over the new row and another table is not supported",
+            "an expression of RETURNING over the changed row and another table is not supported",
             "return the columns of both");
       }
       any |= tables.other;
       SqlNode select = Selects.of(node.getParserPosition(), SqlNodeList.of(node), from, null);
-      items.add(new Item(node, tables.other || deletes ? scope.columns(select).size() : 0));
+      items.add(
+          new Item(node, tables.other || asRead ? scope.columns(select).size() : 0, versions));
     }
     return any ? new JoinedReturning(items, target, scope) : null;
   }
@@ -82,9 +85,11 @@ final class JoinedReturning {
     if (!(item instanceof SqlIdentifier name) || !name.isStar() || name.names.size() > 1) {
       return Stream.of(item);
     }
-    List<String> tables = new ArrayList<>(List.of(target.alias()));
-    addNames(others, tables);
-    return tables.stream()
+    if (names(others).anyMatch(String::isEmpty)) {
+      throw StatementErrors.unsupported(
+          others, "RETURNING * is not supported here", "name the columns");
+    }
+    return Stream.concat(Stream.of(target.alias()), names(others))
         .map(table ->
             SqlIdentifier.star(
                 List.of(table, ""),
@@ -92,28 +97,26 @@ final class JoinedReturning {
                 List.of(item.getParserPosition(), item.getParserPosition())));
   }
 
-  private static void addNames(SqlNode from, List<String> names) {
-    switch (from) {
-      case SqlJoin join -> {
-        addNames(join.getLeft(), names);
-        addNames(join.getRight(), names);
-      }
-      case SqlIdentifier table -> names.add(CatalogNames.last(table));
+  /** The names of the items of a FROM clause; empty for an item without one. */
+  private static Stream<String> names(SqlNode from) {
+    return switch (from) {
+      case SqlJoin join -> Stream.concat(names(join.getLeft()), names(join.getRight()));
+      case SqlIdentifier table -> Stream.of(CatalogNames.last(table));
       case SqlCall alias when alias.getKind() == SqlKind.AS ->
-          names.add(((SqlIdentifier) alias.operand(1)).getSimple());
-      default ->
-          throw StatementErrors.unsupported(
-              from, "RETURNING * is not supported here", "name the columns");
-    }
+          Stream.of(alias.<SqlIdentifier>operand(1).getSimple());
+      default -> Stream.of("");
+    };
   }
 
   /** Which tables an expression reads. */
   private static final class Tables extends SqlBasicVisitor<@Nullable Void> {
     private final TargetTable target;
+    private final ReturnedVersions versions;
     private boolean own;
     private boolean other;
 
-    Tables(TargetTable target) {
+    Tables(TargetTable target, ReturnedVersions versions) {
+      this.versions = versions;
       this.target = target;
     }
 
@@ -125,6 +128,7 @@ final class JoinedReturning {
               ? name.names.get(parts - 2).equals(target.alias())
               : target.definition().columnOrdinal(name.getSimple()) >= 0
                   || name.getSimple().equals("tableoid");
+      ofTarget |= versions.names().contains(name.names.getFirst());
       own |= ofTarget;
       other |= !ofTarget;
       return null;
@@ -156,7 +160,13 @@ final class JoinedReturning {
     int next = first;
     for (Item item : items) {
       if (item.width() == 0) {
-        ReturningClause own = ReturningClause.direct(SqlNodeList.of(item.node()), target, scope);
+        ReturningClause own =
+            ReturningClause.direct(
+                SqlNodeList.of(item.node()),
+                item.versions(),
+                rows.plan().columns().size() - 1,
+                target,
+                scope);
         expressions.addAll(own.expressions());
         columns.addAll(own.columns());
       }

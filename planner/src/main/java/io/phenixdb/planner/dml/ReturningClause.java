@@ -29,7 +29,6 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
@@ -46,23 +45,72 @@ record ReturningClause(
   /** Neither. */
   static final ReturningClause NOTHING = new ReturningClause(List.of(), List.of(), null);
 
-  /** Items over the rows of a table, which has an alias. */
-  private record RowQuery(SqlNodeList items, String alias) {}
+  /** Items over the changed rows. */
+  private record RowQuery(SqlNodeList items, ReturnedVersions versions) {}
+
+  /** A working table with the rows of a clause, and the FROM clause that reads it. */
+  private record Rows(String workingTable, SqlNode from) {}
 
   /** The clause of INSERT, UPDATE, DELETE and MERGE. */
   static ReturningClause of(
       @Nullable SqlNodeList returning, TargetTable target, StatementScope scope) {
     if (returning != null) {
+      ReturnedVersions versions = ReturnedVersions.in(returning, target, List.of());
       if (!hasQuery(returning)) {
-        return direct(returning, target, scope);
+        return direct(returning, versions, target.columnCount(), target, scope);
       }
       ReturningClause rows =
-          direct(SqlNodeList.of(SqlIdentifier.star(SqlParserPos.ZERO)), target, scope);
+          versions.addTo(allColumns(target, scope), target, target.columnCount());
       return new ReturningClause(
-          rows.expressions(), rows.columns(), new RowQuery(returning, target.alias()));
+          rows.expressions(), rows.columns(), new RowQuery(returning, versions));
     }
     GeneratedKeys keys = scope.context().generatedKeys();
     return keys.wanted() ? generated(keys, target) : NOTHING;
+  }
+
+  private static ReturningClause allColumns(TargetTable target, StatementScope scope) {
+    return direct(SqlNodeList.of(SqlIdentifier.star(SqlParserPos.ZERO)), target, scope);
+  }
+
+  private Rows rows(ReturnedVersions versions, TargetTable target, StatementScope scope) {
+    SqlParserPos position = SqlParserPos.ZERO;
+    SqlIdentifier alias = new SqlIdentifier(target.alias(), position);
+    SqlWithItem unread =
+        new SqlWithItem(position, alias, null, alias, SqlLiteral.createBoolean(false, position));
+    String name = scope.workingTable(unread);
+    return new Rows(
+        name,
+        versions.over(
+            ChangePlanner.named(scope.reading(unread, name, columns).query, target.alias())));
+  }
+
+  /**
+   * Items that may read the old and the new row.
+   *
+   * @param oldRow the position of the former
+   */
+  static ReturningClause direct(
+      SqlNodeList items,
+      ReturnedVersions versions,
+      int oldRow,
+      TargetTable target,
+      StatementScope scope) {
+    if (versions.names().isEmpty()) {
+      return direct(items, target, scope);
+    }
+    ReturningClause all = versions.addTo(allColumns(target, scope), target, oldRow);
+    StatementScope.Scalars scalars =
+        scope.scalars(items.getList(), all.rows(versions, target, scope).from());
+    return new ReturningClause(
+        scalars.expressions().stream()
+            .map(each ->
+                ColumnPositions.replaced(
+                    each,
+                    column ->
+                        ScalarList.cast(all.expressions().get(column.index()), column.type())))
+            .toList(),
+        scalars.columns(),
+        null);
   }
 
   /** Items without correlated subqueries. */
@@ -112,18 +160,13 @@ record ReturningClause(
       return new Modification(plan, columns, scope.parameters());
     }
 
-    SqlParserPos position = later.items().getParserPosition();
-    SqlIdentifier alias = new SqlIdentifier(later.alias(), position);
-    SqlWithItem unread =
-        new SqlWithItem(position, alias, null, alias, SqlLiteral.createBoolean(false, position));
-    String rows = scope.workingTable(unread);
-    SqlNode from =
-        SqlStdOperatorTable.AS.createCall(
-            position, scope.reading(unread, rows, columns).query, alias);
-    Query query = scope.query(Selects.of(position, later.items(), from, null));
+    Rows rows = rows(later.versions(), target, scope);
+    Query query =
+        scope.query(
+            Selects.of(later.items().getParserPosition(), later.items(), rows.from(), null));
     return new Modification(
         new ModifyPlan.WithModifications(
-            List.of(new PhysicalPlan.NamedQuery(rows, plan)),
+            List.of(new PhysicalPlan.NamedQuery(rows.workingTable(), plan)),
             query.plan(),
             query.plan().columns(),
             query.plan().notes()),

@@ -231,6 +231,10 @@ record TargetTable(
     return new SqlIdentifier(List.of(alias, column), SqlParserPos.ZERO);
   }
 
+  boolean hasColumn(String name) {
+    return view == null ? definition.columnOrdinal(name) >= 0 : view.columns().containsKey(name);
+  }
+
   int columnCount() {
     return definition.columns().size();
   }

@@ -47,7 +47,9 @@ public sealed interface ModifyPlan extends PhysicalPlan {
 
     /**
      * RETURNING expressions over the table's columns (the new row; the old one for DELETE), empty
-     * for none.
+     * for none. The further columns of the input of an UPDATE or DELETE follow. Then come the old
+     * row and two flags, each TRUE or NULL: whether there is an old row, and whether there is a new
+     * one.
      */
     List<Expression> returning();
 

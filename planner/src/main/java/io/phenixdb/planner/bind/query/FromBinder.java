@@ -17,6 +17,7 @@ import io.phenixdb.planner.bind.scope.Scope;
 import io.phenixdb.planner.bind.scope.Source;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.RowVersions;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
@@ -90,6 +91,9 @@ final class FromBinder {
     if (call.isA(SqlKind.QUERY)) {
       return query(queries.bind(call, outer), "");
     }
+    if (call.getOperator() instanceof RowVersions versions) {
+      return withVersions(item(call.operand(0), before), versions);
+    }
     Scope lateral = outer.child(before, Clause.FROM);
     if (call.getOperator() == RowsFrom.INSTANCE || call.getOperator() == RecordColumns.INSTANCE) {
       return new TableFunctions(queries, lateral).bind(call);
@@ -110,6 +114,26 @@ final class FromBinder {
           throw StatementErrors.unsupported(
               call, call.getOperator().getName() + " is not supported in FROM", null);
     };
+  }
+
+  /** Only qualified names find the columns of a version. */
+  private static Bound withVersions(Bound item, RowVersions versions) {
+    Source all = item.names().sources().getFirst();
+    int width = all.columns().size() / (RowVersions.NAMES.size() + 1);
+    Source changed = all.with(all.columns().subList(0, width));
+    List<Source> sources = new ArrayList<>(List.of(changed));
+    int next = width;
+    for (String name : RowVersions.NAMES) {
+      List<Column> columns = new ArrayList<>();
+      for (Column column : changed.columns()) {
+        columns.add(all.columns().get(next++).named(column.name()));
+      }
+      columns.add(all.columns().get(next++).named(HiddenColumns.PRESENT));
+      if (versions.defines(name)) {
+        sources.add(new Source(name, null, columns, null, false, true));
+      }
+    }
+    return new Bound(item.rows(), new Namespace(sources, changed.columns()));
   }
 
   private Bound table(SqlIdentifier name, List<RelHint> hints) {
