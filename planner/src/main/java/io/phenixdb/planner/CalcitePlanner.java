@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.storage.catalog.Dialect;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -108,7 +109,7 @@ public final class CalcitePlanner implements StatementPlanner {
       long statisticsVersion,
       Corrections corrections,
       boolean rewrites,
-      boolean postgresNames,
+      Dialect dialect,
       boolean externalAccess,
       boolean rowSecurity,
       List<Object> token,
@@ -122,7 +123,7 @@ public final class CalcitePlanner implements StatementPlanner {
           context.statistics().version(),
           context.statistics().corrections(),
           context.rewrites(),
-          context.postgresNames(),
+          context.dialect(),
           context.externalAccess(),
           context.rowSecurity(),
           // Tokens that differ only in their tenant share plans.
@@ -197,8 +198,8 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
-    return templates.template(sql, catalog, postgresTypes);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
+    return templates.template(sql, catalog, dialect);
   }
 
   @Override

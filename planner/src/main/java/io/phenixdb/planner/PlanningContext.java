@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
@@ -30,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     may only read
  * @param rewrites whether queries are rewritten to run faster; without it only what no query can
  *     run without is done, so that answers can be compared
- * @param postgresNames whether the session calls the default schema {@code public}, as PostgreSQL
- *     does: it may drop and create it, too, which empties it
+ * @param dialect of the text being planned
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
  * @param rowSecurity whether policies filter rows; without it, a statement that they would filter
@@ -51,7 +51,7 @@ public record PlanningContext(
     LongSupplier newObjectId,
     boolean internal,
     boolean rewrites,
-    boolean postgresNames,
+    Dialect dialect,
     boolean externalAccess,
     boolean rowSecurity,
     GeneratedKeys generatedKeys,
@@ -83,10 +83,7 @@ public record PlanningContext(
         user,
         statistics,
         newObjectId,
-        false,
-        true,
-        false,
-        true,
+        false, true, Dialect.STANDARD, true,
         true,
         generatedKeys,
         null,
@@ -146,7 +143,7 @@ public record PlanningContext(
 
   /** Whether the session gives the default schema this name, so that it cannot be another's. */
   public boolean isDefaultSchema(String name) {
-    return postgresNames
+    return dialect.isPostgres()
         && name.equals(POSTGRES_DEFAULT_SCHEMA)
         && !catalog.schemas().contains(name);
   }
@@ -172,7 +169,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -192,7 +189,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -212,7 +209,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -232,7 +229,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -252,7 +249,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -260,7 +257,10 @@ public record PlanningContext(
         token);
   }
 
-  /** The same with the limits of a token, or without any for null. */
+  /** The same for text in another dialect. */
+public PlanningContext withDialect(Dialect other) { return new PlanningContext(catalog, schema, laterSchemas, temporarySchema, user, statistics, newObjectId, internal, rewrites, other, externalAccess, rowSecurity, generatedKeys, definition, token); }
+
+/** The same with the limits of a token, or without any for null. */
   public PlanningContext withToken(@Nullable TokenLimits other) {
     return new PlanningContext(
         catalog,
@@ -272,7 +272,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -307,7 +307,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,

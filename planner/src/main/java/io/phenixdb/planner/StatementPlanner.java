@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
@@ -49,7 +50,7 @@ public interface StatementPlanner {
   DeclaredType declaredType(String text, PlanningContext context);
 
   /** A statement with parameters for its literals, or null when it is to be planned as it is. */
-  @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes);
+  @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect);
 
   /**
    * A plan that suits the values of a template, or null when its statement is to be planned as it

@@ -1,5 +1,6 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.ConstantEvaluation;
@@ -65,7 +66,7 @@ final class PlannerFixture implements AutoCloseable {
   /** The plan of a statement's template, or null when it would be planned as it is. */
   @Nullable PlannedStatement shared(String sql) {
     try (Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, true)) {
-      LiteralTemplate template = planner.template(sql, transaction.catalog(), false);
+      LiteralTemplate template = planner.template(sql, transaction.catalog(), Dialect.STANDARD);
       TemplatePlan plan = template == null ? null : planner.plan(template, context(transaction));
       return plan == null ? null : plan.statement();
     }

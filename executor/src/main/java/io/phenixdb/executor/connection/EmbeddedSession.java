@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
@@ -495,8 +496,8 @@ public final class EmbeddedSession implements TransactionalSession {
   }
 
   @Override
-  public void usePosixOffsets() {
-    options.usePosixOffsets();
+  public void setClientDialect(Dialect dialect) {
+    options.setClientDialect(dialect);
   }
 
   /** Lets statements and other threads see the settings as they are now. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -28,7 +29,7 @@ final class SessionOptions {
   private final TransactionScope transactions;
   private final StatementPreparer preparer;
   private boolean ownDurability;
-  private boolean posixOffsets;
+  private Dialect clientDialect = Dialect.STANDARD;
 
   SessionOptions(
       EmbeddedSession session,
@@ -102,7 +103,7 @@ final class SessionOptions {
       case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> onOff(transactions.defaultReadOnly());
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
       case SettingDefinition.TIME_ZONE ->
-          posixOffsets ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
+          clientDialect.isPostgres() ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
       case SettingDefinition.INTERVAL_STYLE ->
           Objects.requireNonNullElse(settings.own(setting), defaultOf(setting));
       default -> settings.get(setting);
@@ -113,7 +114,7 @@ final class SessionOptions {
     SettingDefinition setting = own(name);
     String complete =
         switch (setting.name()) {
-          case SettingDefinition.TIME_ZONE -> posixOffsets ? TimeZones.fromPostgres(value) : value;
+          case SettingDefinition.TIME_ZONE -> clientDialect.isPostgres() ? TimeZones.fromPostgres(value) : value;
           // A format alone keeps the field order, and an order alone keeps the format.
           case SettingDefinition.DATE_STYLE ->
               DateStyle.DEFAULT.with(settings.get(setting)).with(value).toString();
@@ -122,15 +123,12 @@ final class SessionOptions {
     apply(setting, setting.canonical().apply(complete));
   }
 
-  /** Follows PostgreSQL in the offsets of the setting timezone and in the default intervalstyle. */
-  void usePosixOffsets() {
-    posixOffsets = true;
-    transactions.usePostgresRules();
-  }
+  /** See {@link EmbeddedSession#setClientDialect}. */
+void setClientDialect(Dialect dialect) { clientDialect = dialect; if (dialect.isPostgres()) { transactions.usePostgresRules(); } }
 
   /** Whether the client came through the PostgreSQL port. */
   boolean isPostgresClient() {
-    return posixOffsets;
+    return clientDialect.isPostgres();
   }
 
   void reset(String name) {
@@ -240,10 +238,10 @@ final class SessionOptions {
   }
 
   private String defaultOf(SettingDefinition setting) {
-    if (posixOffsets && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
+    if (clientDialect.isPostgres() && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
       return "read committed";
     }
-    return posixOffsets && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
+    return clientDialect.isPostgres() && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
         ? IntervalStyle.POSTGRES.settingValue()
         : services.defaults().get(setting);
   }
@@ -346,7 +344,7 @@ final class SessionOptions {
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.CATALOG_NAMES ->
-          preparer.setPostgresNames(value.equals(SettingDefinition.POSTGRESQL_NAMES));
+          preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}
     }
     session.showSettings();
@@ -359,7 +357,7 @@ final class SessionOptions {
             .schemas()
             .setPath(
                 path,
-                get(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES)));
+                SettingDefinition.dialect(get(SettingDefinition.CATALOG_NAMES)).isPostgres()));
   }
 
   private void setDurability(String value) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
@@ -67,7 +68,7 @@ final class StatementPreparer {
   private List<String> laterSchemas = List.of();
   private PreparedPlan.Epoch epoch;
   private boolean rewrites = true;
-  private boolean postgresNames;
+  private Dialect dialect = Dialect.STANDARD;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
 
@@ -120,7 +121,7 @@ final class StatementPreparer {
       ValueConversion converter) {
     Key key = new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE);
     LiteralTemplate template =
-        plans.containsKey(key) ? null : services.planner().template(sql, catalog, postgresNames);
+        plans.containsKey(key) ? null : services.planner().template(sql, catalog, dialect);
     PreparedPlan shared = template == null ? null : prepare(template, catalog, schema);
     PreparedPlan bound =
         template == null || shared == null ? null : TemplatePlans.bind(shared, template, converter);
@@ -180,7 +181,7 @@ final class StatementPreparer {
             rightsOf(user, catalog),
             schema,
             laterSchemas,
-            postgresNames,
+            dialect,
             key.casts(),
             catalog.version());
     return StatementTracker.of(statistics, origin, planned);
@@ -365,7 +366,7 @@ final class StatementPreparer {
         newObjectId,
         internal,
         rewrites,
-        postgresNames,
+        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -428,9 +429,9 @@ final class StatementPreparer {
     }
   }
 
-  /** Whether statements call the default schema as PostgreSQL does; forgets all plans. */
-  void setPostgresNames(boolean wanted) {
-    postgresNames = wanted;
+  /** Sets the dialect of the session's statements; forgets all plans. */
+void setDialect(Dialect wanted) {
+    dialect = wanted;
     clear();
   }
 

@@ -26,7 +26,7 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
     }
     RecordText records =
         FileFormats.named(plan.format()).records(columns, plan.options(), context.zone());
-    boolean postgres = context.hasPostgresNames() && !plan.format().equals("json");
+    boolean postgres = context.dialect().isPostgres() && !plan.format().equals("json");
     return new Cursor(records, postgres ? new PostgresTexts(input, context) : input.open(context));
   }
 

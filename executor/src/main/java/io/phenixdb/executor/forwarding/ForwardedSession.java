@@ -1,5 +1,6 @@
 package io.phenixdb.executor.forwarding;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
@@ -230,7 +231,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
       opened.setCopySource(new ForwardedCopy(this::askForRows));
     }
     if (call.posixOffsets()) {
-      opened.usePosixOffsets();
+      opened.setClientDialect(Dialect.POSTGRESQL);
     }
     sendsNotifications = call.takesNotifications();
     opened.inbox().onArrival(() -> events.add(Signal.NOTIFIED));

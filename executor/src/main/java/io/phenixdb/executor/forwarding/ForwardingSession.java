@@ -1,5 +1,6 @@
 package io.phenixdb.executor.forwarding;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.forwarding.Request.Operation;
@@ -267,9 +268,9 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
-  public void usePosixOffsets() {
-    local.usePosixOffsets();
-    route.usePosixOffsets();
+  public void setClientDialect(Dialect dialect) {
+    local.setClientDialect(dialect);
+    route.setClientDialect(dialect);
   }
 
   @Override

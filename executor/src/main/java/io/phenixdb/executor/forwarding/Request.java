@@ -41,7 +41,7 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
    * @param user whom the follower has authenticated
    * @param takesNotifications whether they are sent as they arrive
    * @param sendsCopyRows whether its client can send rows while COPY runs
-   * @param posixOffsets as {@link Session#usePosixOffsets}
+   * @param posixOffsets whether {@link Session#setClientDialect} chose PostgreSQL's dialect
    * @param token that the user has logged in with, or null
    */
   record Open(

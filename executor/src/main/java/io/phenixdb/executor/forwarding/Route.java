@@ -1,5 +1,6 @@
 package io.phenixdb.executor.forwarding;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.session.CopySource;
@@ -49,7 +50,7 @@ final class Route implements AutoCloseable {
   private long catalogVersion;
   private @Nullable CopySource copySource;
   private boolean takesNotifications;
-  private boolean posixOffsets;
+  private Dialect clientDialect = Dialect.STANDARD;
 
   /** The leader was not reached, and nothing was sent. */
   static final class NoLeader extends Exception {
@@ -75,8 +76,8 @@ final class Route implements AutoCloseable {
     copySource = source;
   }
 
-  void usePosixOffsets() {
-    posixOffsets = true;
+  void setClientDialect(Dialect dialect) {
+    clientDialect = dialect;
   }
 
   /** Has the leader send notifications as they arrive. */
@@ -272,7 +273,7 @@ final class Route implements AutoCloseable {
             local.user(),
             takesNotifications,
             copySource != null,
-            posixOffsets,
+            clientDialect.isPostgres(),
             token);
     Reply.Answer answer = opened.call(call, new ByteWriter(0), null, null).head().answer();
     if (answer instanceof Reply.Failed failed) {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.CatalogCalls;
@@ -393,7 +394,7 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public Instant now() {
     Instant begun = sessions().transactionStart();
-    return begun != null && hasPostgresNames() ? begun : statementStart;
+    return begun != null && dialect().isPostgres() ? begun : statementStart;
   }
 
   @Override
@@ -406,12 +407,12 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public @Nullable DatetimeOutput postgresOutput() {
-    return hasPostgresNames() ? datetimeOutput() : null;
+    return dialect().isPostgres() ? datetimeOutput() : null;
   }
 
   /** How results are written in PostgreSQL's forms. Only its clients choose the styles. */
   public DatetimeOutput datetimeOutput() {
-    return hasPostgresNames()
+    return dialect().isPostgres()
         ? new DatetimeOutput(
             zone(),
             DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
@@ -445,16 +446,14 @@ public final class ExecutionContext implements EvaluationContext {
     String other = PlanningContext.POSTGRES_DEFAULT_SCHEMA;
     // A schema that bears the other name itself keeps it.
     return name.equals(Catalog.DEFAULT_SCHEMA)
-            && hasPostgresNames()
+            && dialect().isPostgres()
             && !transaction.catalog().schemas().contains(other)
         ? other
         : name;
   }
 
-  /** Whether the session wants the names that PostgreSQL's clients expect. */
-  public boolean hasPostgresNames() {
-    return setting(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES);
-  }
+  /** The dialect of the session. */
+public Dialect dialect() { return SettingDefinition.dialect(setting(SettingDefinition.CATALOG_NAMES)); }
 
   @Override
   public CatalogCalls catalogCalls() {
@@ -473,7 +472,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public String version() {
-    return hasPostgresNames()
+    return dialect().isPostgres()
         ? "PostgreSQL " + setting("server_version") + " (" + session.version() + ")"
         : session.version();
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -50,8 +51,11 @@ public interface Session extends AutoCloseable {
     return ZoneId.of(option(SettingDefinition.TIME_ZONE));
   }
 
-  /** Gives offsets in the setting timezone PostgreSQL's sign: {@code UTC+3} lies west. */
-  default void usePosixOffsets() {}
+  /**
+   * Declares the dialect of the client's protocol, before the first statement. It selects the transaction rules, the defaults
+   * of settings, and the sign of offsets in the setting timezone: PostgreSQL's {@code UTC+3} lies west. SET does not change it.
+   */
+  default void setClientDialect(Dialect dialect) {}
 
   /** Whether each statement commits by itself; true at first. */
   boolean autoCommit();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.setting;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
@@ -487,4 +488,7 @@ public record SettingDefinition(
         SqlState.INVALID_ARGUMENT,
         "setting " + name + " cannot be '" + given + "'; allowed: " + allowed);
   }
+
+/** The dialect that a value of {@link #CATALOG_NAMES} selects. */
+public static Dialect dialect(String value) { return value.equals(POSTGRESQL_NAMES) ? Dialect.POSTGRESQL : Dialect.STANDARD; }
 }

@@ -61,7 +61,7 @@ final class InformationSchemaRows {
       // Schema tools for PostgreSQL take whatever is no view, outside of its schemas, for their
       // own.
       String type =
-          !reading.execution().hasPostgresNames()
+          !reading.execution().dialect().isPostgres()
               ? "SYSTEM TABLE"
               : table.base() ? "BASE TABLE" : "VIEW";
       sink.add(reading.database(), table.schema(), table.name(), type, "NO", null);
@@ -105,7 +105,7 @@ final class InformationSchemaRows {
             plain(
                 column.label(),
                 column.type(),
-                column.nullable() || reading.execution().hasPostgresNames()));
+                column.nullable() || reading.execution().dialect().isPostgres()));
       }
     }
     for (SystemTable table : SystemTableDefinitions.all()) {
@@ -213,7 +213,7 @@ final class InformationSchemaRows {
   }
 
   void sequences(Reading reading, RowSink sink) {
-    boolean postgres = reading.execution().hasPostgresNames();
+    boolean postgres = reading.execution().dialect().isPostgres();
     for (SequenceDefinition sequence : reading.catalog().sequences().values()) {
       if (postgres && sequence.ownerTableId() != 0) {
         continue; // there it is a part of its column

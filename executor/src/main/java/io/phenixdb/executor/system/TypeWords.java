@@ -34,7 +34,7 @@ record TypeWords(
       String schema = reading.schema(own.name().schema());
       return new TypeWords("USER-DEFINED", null, null, null, null, null, schema, own.name().name());
     }
-    return reading.execution().hasPostgresNames() ? postgres(type, reading) : standard(type);
+    return reading.execution().dialect().isPostgres() ? postgres(type, reading) : standard(type);
   }
 
   /** The same with the name that a column was declared with, if any, in PostgreSQL's words. */

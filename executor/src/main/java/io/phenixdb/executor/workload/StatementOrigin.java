@@ -1,5 +1,6 @@
 package io.phenixdb.executor.workload;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import java.util.List;
 
@@ -15,6 +16,6 @@ public record StatementOrigin(
     String privilegesOf,
     String schema,
     List<String> laterSchemas,
-    boolean postgresNames,
+    Dialect dialect,
     ParameterCasts casts,
     long catalogVersion) {}

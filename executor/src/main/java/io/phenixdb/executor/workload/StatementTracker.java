@@ -61,7 +61,7 @@ public final class StatementTracker {
             context.user(),
             context.schema(),
             context.laterSchemas(),
-            context.postgresNames(),
+            context.dialect(),
             ParameterCasts.NONE,
             context.catalog().version());
     StatementTracker tracker = new StatementTracker(session, origin, false);

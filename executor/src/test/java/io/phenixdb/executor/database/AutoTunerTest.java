@@ -1,5 +1,6 @@
 package io.phenixdb.executor.database;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
@@ -97,7 +98,7 @@ class AutoTunerTest {
     Catalog catalog = database.engine().catalog();
     StatementOrigin origin =
         new StatementOrigin(
-            "", "", "main", List.of(), false, ParameterCasts.NONE, catalog.version());
+            "", "", "main", List.of(), Dialect.STANDARD, ParameterCasts.NONE, catalog.version());
     PlanningContext context =
         new PlanningContext(catalog, "main", "", tables, () -> 0, GeneratedKeys.NONE);
     PlannedStatement planned = planner.planForValues(sql, context, ParameterCasts.NONE, List.of());

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.database;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -90,7 +91,7 @@ class CostTest {
   void cpuTimeIsChargedToTheSchemaAndRoleOfItsStatement() {
     StatementStatistics statistics = new StatementStatistics(db.clock, 10);
     StatementOrigin ann =
-        new StatementOrigin("ann", "ann", "shop", List.of(), false, ParameterCasts.NONE, 1);
+        new StatementOrigin("ann", "ann", "shop", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
     new StatementTracker(new SessionStatistics(statistics), ann, false)
         .counters("SELECT 1", List.of())
         .add(1, 1, 1, Duration.ofMinutes(30).toNanos());

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.database;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
@@ -114,7 +115,7 @@ class StatementStatisticsTest {
     StatementStatistics statistics = new StatementStatistics(new TurnedClock(), 20);
     SessionStatistics own = new SessionStatistics(statistics);
     StatementOrigin origin =
-        new StatementOrigin("", "", "main", List.of(), false, ParameterCasts.NONE, 1);
+        new StatementOrigin("", "", "main", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
     StatementTracker frequent = new StatementTracker(own, origin, false);
     for (int i = 1; i <= 200; i++) {
       frequent.counters("SELECT f", List.of()).add(1, 0, i * 1_000_000L, -1);

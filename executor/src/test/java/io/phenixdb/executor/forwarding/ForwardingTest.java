@@ -1,5 +1,6 @@
 package io.phenixdb.executor.forwarding;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -95,8 +96,8 @@ class ForwardingTest {
         EmbeddedSession first = (EmbeddedSession) database.connect("me");
         EmbeddedSession second = (EmbeddedSession) database.connect("me")) {
       SessionState initial = SessionState.of(second);
-      first.usePosixOffsets();
-      second.usePosixOffsets();
+      first.setClientDialect(Dialect.POSTGRESQL);
+      second.setClientDialect(Dialect.POSTGRESQL);
       first.setOption("timezone", "UTC+3");
       first.setOption("app.tenant", "a");
       first.setOption("synchronous_commit", "off");

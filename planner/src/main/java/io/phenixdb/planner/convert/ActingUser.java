@@ -1,5 +1,6 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.ReadGuard;
@@ -99,7 +100,10 @@ final class ActingUser {
     return describing;
   }
 
-  /** Plans in another context. */
+  /** Binds text that was written in a dialect. */
+<T> T in(Dialect dialect, Supplier<T> binding) { return as(acting.withDialect(dialect), binding); }
+
+/** Plans in another context. */
   <T> T as(PlanningContext context, Supplier<T> planning) {
     PlanningContext outer = acting;
     acting = context;

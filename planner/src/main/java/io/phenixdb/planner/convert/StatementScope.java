@@ -1,5 +1,6 @@
 package io.phenixdb.planner.convert;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
@@ -109,7 +110,7 @@ public final class StatementScope implements QueryPlanning {
     this.user = new ActingUser(context, query -> bind(query).rel());
     this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
     this.coercion =
-        new Coercion(new Expressions(builder, constants), parameterTypes, context.postgresNames());
+        new Coercion(new Expressions(builder, constants), parameterTypes, () -> user.context().dialect());
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
 
@@ -273,7 +274,7 @@ public final class StatementScope implements QueryPlanning {
               ResultColumns.shown(
                   relations.collecting(before, () -> binding.apply(withNames(body))),
                   binder.expressions());
-          if (bound.columns().isEmpty() && !context.postgresNames()) {
+          if (bound.columns().isEmpty() && !context.dialect().isPostgres()) {
             throw StatementErrors.unsupported(
                 body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
           }
@@ -416,7 +417,7 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression storedExpression(SqlNode expression, TableDefinition table) {
-    return coercion.forAllClients(
+    return user.in(Dialect.STANDARD,
         () -> user.inside(table, () -> expression(expression, table, table.name().name())));
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.literal;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.planner.bind.value.Literals;
 import io.phenixdb.planner.parameter.ParameterCasts;
@@ -67,12 +68,12 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
 
   /** The template of a text in which the given literals of a statement are {@link #blanked}. */
   static LiteralTemplate of(
-      String sql, String text, List<Literal> literals, boolean postgresTypes) {
+      String sql, String text, List<Literal> literals, Dialect dialect) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;
     for (Literal literal : literals) {
-      Object value = value(literal, postgresTypes);
+      Object value = value(literal, dialect);
       values.add(value);
       types.add(type(literal, value));
       rowCountDigits += literal.role() == Literal.Role.ROW_COUNT ? literal.text().length() : 0;
@@ -116,12 +117,12 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   }
 
   /** For PostgreSQL's clients a number with an exponent is exact. */
-  private static Object value(Literal literal, boolean postgresTypes) {
+  private static Object value(Literal literal, Dialect dialect) {
     return switch (literal.kind()) {
       case INTEGER -> Long.valueOf(literal.text());
       case DECIMAL -> new BigDecimal(literal.text());
       case APPROXIMATE ->
-          postgresTypes ? new BigDecimal(literal.text()) : Double.valueOf(literal.text());
+          dialect.isPostgres() ? new BigDecimal(literal.text()) : Double.valueOf(literal.text());
       case STRING, DATE, TIMESTAMP -> literal.text();
     };
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.literal;
 
+import io.phenixdb.storage.catalog.Dialect;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.grammar.Literal;
@@ -51,7 +52,7 @@ public final class StatementShapes {
   }
 
   /** The template of a statement, or null when it is to be planned as it is. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
     List<Literal> literals =
         sql.length() > MAX_CHARACTERS || catalog.version() < 0
             ? List.of()
@@ -83,7 +84,7 @@ public final class StatementShapes {
     // The same string object makes the later comparisons of keys cheap.
     String text =
         replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
-    return LiteralTemplate.of(sql, text, replaced, postgresTypes);
+    return LiteralTemplate.of(sql, text, replaced, dialect);
   }
 
   /**

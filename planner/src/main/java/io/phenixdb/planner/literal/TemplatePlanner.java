@@ -1,5 +1,6 @@
 package io.phenixdb.planner.literal;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.bind.value.TypingTrace;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
@@ -24,8 +25,8 @@ public final class TemplatePlanner {
   }
 
   /** See {@link StatementShapes#template}. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, boolean postgresTypes) {
-    return shapes.template(sql, catalog, postgresTypes);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
+    return shapes.template(sql, catalog, dialect);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.literal;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -24,8 +25,8 @@ class LiteralTemplateTest {
   /** The template of a statement that follows one whose digits 5 and letters x are others. */
   private @Nullable LiteralTemplate template(String sql) {
     assertNull(
-        shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), false));
-    return shapes.template(sql, CatalogVersion.empty(), false);
+        shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), Dialect.STANDARD));
+    return shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD);
   }
 
   private void assertTemplate(String sql, String text, Object... values) {
@@ -81,7 +82,7 @@ class LiteralTemplateTest {
     shapes.reject(Objects.requireNonNull(template(sql)));
     assertEquals(
         List.of(5L),
-        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), false)).values());
+        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD)).values());
   }
 
   @Test

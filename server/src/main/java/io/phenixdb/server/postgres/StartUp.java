@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres;
 
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.Opening;
@@ -49,7 +50,7 @@ final class StartUp {
   static void configure(Session session, ClientSession served, Opening.Session opening) {
     session.setIsolation(IsolationLevel.READ_COMMITTED);
     served.configure("catalog_names", "postgresql");
-    session.usePosixOffsets();
+    session.setClientDialect(Dialect.POSTGRESQL);
     opening
         .parameters()
         .forEach((name, value) -> {

@@ -260,7 +260,7 @@ final class AggregateBinder {
         Casts.isInteger(type)
             || (type.kind() == TypeKind.DECIMAL && type.precision() <= MAX_SUMMED_DIGITS);
     if (!exact
-        || !binder.coercion().hasPostgresTypes()
+        || !binder.coercion().dialect().isPostgres()
         || !RexUtil.isDeterministic(arguments.getFirst())) {
       return plain("AVG", arguments);
     }

@@ -42,7 +42,7 @@ final class LiteralBinder {
       case SqlCharStringLiteral text -> Untyped.literal(make, text.getValueAs(String.class), text);
       case SqlNumericLiteral number when number.isExact() ->
           coercion.literals().number(number.getValueAs(BigDecimal.class), number.isInteger());
-      case SqlNumericLiteral number when coercion.hasPostgresTypes() ->
+      case SqlNumericLiteral number when coercion.dialect().isPostgres() ->
           coercion.literals().number(number.getValueAs(BigDecimal.class), false);
       case SqlNumericLiteral number ->
           read(number.getValueAs(BigDecimal.class).toString(), DataType.DOUBLE, number);

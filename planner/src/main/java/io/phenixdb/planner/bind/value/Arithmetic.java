@@ -33,17 +33,14 @@ final class Arithmetic {
 
   private final Coercion coercion;
   private final Expressions make;
-  private final boolean postgresTypes;
 
   /**
    * Arithmetic over a statement's conversions.
    *
-   * @param postgresTypes whether a date plus any interval is a timestamp, as in PostgreSQL
    */
-  Arithmetic(Coercion coercion, boolean postgresTypes) {
+  Arithmetic(Coercion coercion) {
     this.coercion = coercion;
     this.make = coercion.make();
-    this.postgresTypes = postgresTypes;
   }
 
   /** The operands with types for those that are untyped, as far as the other one decides that. */
@@ -96,7 +93,7 @@ final class Arithmetic {
 
   /** For PostgreSQL's clients a time minus a string that is a time too is an interval. */
   private boolean isTimeOfDay(@Nullable String text) {
-    if (!coercion.hasPostgresTypes()) {
+    if (!coercion.dialect().isPostgres()) {
       return false;
     }
     try {
@@ -115,7 +112,7 @@ final class Arithmetic {
             && second.isNumeric()
             && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
     if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
-      return postgresTypes ? null : wholeDays(operator, left, right);
+      return coercion.dialect().isPostgres() ? null : wholeDays(operator, left, right);
     }
     if (RexLiteral.isNullLiteral(left)
         && RexLiteral.isNullLiteral(right)
@@ -125,7 +122,7 @@ final class Arithmetic {
     if (first.isNumeric() && second.isNumeric()) {
       return ofNumbers(operator, left, right);
     }
-    if (coercion.hasPostgresTypes()
+    if (coercion.dialect().isPostgres()
         && (Casts.isInterval(first) || Casts.isInterval(second))
         && !isDatetime(first)
         && !isDatetime(second)) {
@@ -166,7 +163,7 @@ final class Arithmetic {
     DataType common = Objects.requireNonNull(WiderTypes.of(typeOf(left), typeOf(right)));
     if (common.kind() == TypeKind.DECIMAL
         && operator == ArithmeticOperator.DIVIDE
-        && coercion.hasPostgresTypes()) {
+        && coercion.dialect().isPostgres()) {
       return make.call(NumericFunction.NUMERIC_DIVIDE, DataType.NUMERIC, left, right);
     }
     if (common.kind() == TypeKind.DECIMAL) {
@@ -176,11 +173,11 @@ final class Arithmetic {
       boolean rounds =
           operator == ArithmeticOperator.MULTIPLY
               && type.scale() < typeOf(first).scale() + typeOf(second).scale();
-      return rounds && coercion.hasPostgresTypes()
+      return rounds && coercion.dialect().isPostgres()
           ? make.call(NumericFunction.NUMERIC_MULTIPLY, DataType.NUMERIC, left, right)
           : make.call(operator, type, first, second);
     }
-    if (operator == ArithmeticOperator.MODULO && Casts.isInteger(common) && !postgresTypes) {
+    if (operator == ArithmeticOperator.MODULO && Casts.isInteger(common) && !coercion.dialect().isPostgres()) {
       // The remainder has the divisor's type, as in the standard.
       return coercion.convert(
           make.call(
@@ -274,7 +271,7 @@ final class Arithmetic {
     DataType type =
         switch (given.kind()) {
           case DATE ->
-              postgresTypes || IntervalTypes.hasTime(interval.getType())
+              coercion.dialect().isPostgres() || IntervalTypes.hasTime(interval.getType())
                   ? DataType.TIMESTAMP
                   : given;
           case TIME -> DataType.TIME;

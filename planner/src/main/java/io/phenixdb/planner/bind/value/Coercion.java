@@ -1,5 +1,6 @@
 package io.phenixdb.planner.bind.value;
 
+import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.parser.datetime.IntervalText;
@@ -37,35 +38,24 @@ public final class Coercion {
   private final Expressions make;
   private final Literals literals;
   private final ParameterTypes parameters;
-  private boolean postgresTypes;
+  private final Supplier<Dialect> dialect;
   private final Labels labels = new Labels();
 
   /**
    * Conversions that record the types of parameters.
    *
-   * @param postgresTypes whether values have the types that PostgreSQL gives them
+   * @param dialect that of the text being bound: the statement's, or a stored definition's
    */
-  public Coercion(Expressions make, ParameterTypes parameters, boolean postgresTypes) {
+  public Coercion(Expressions make, ParameterTypes parameters, Supplier<Dialect> dialect) {
     this.make = make;
-    this.literals = new Literals(make, this::hasPostgresTypes);
+    this.literals = new Literals(make, dialect);
     this.parameters = parameters;
-    this.postgresTypes = postgresTypes;
+    this.dialect = dialect;
   }
 
-  /** Whether values have the types that PostgreSQL gives them, where earlier releases differ. */
-  public boolean hasPostgresTypes() {
-    return postgresTypes;
-  }
-
-  /** Binds an expression whose values are stored: they must be the same for every client. */
-  public <T> T forAllClients(Supplier<T> binding) {
-    boolean before = postgresTypes;
-    postgresTypes = false;
-    try {
-      return binding.get();
-    } finally {
-      postgresTypes = before;
-    }
+  /** The dialect of the text being bound. Do not keep it: it changes inside a definition. */
+  public Dialect dialect() {
+    return dialect.get();
   }
 
   /** Makes the expressions. */
@@ -254,7 +244,7 @@ public final class Coercion {
     }
     DataType to = TypeMapping.dataType(target);
     labels.computed(typeOf(node), to);
-    if (postgresTypes && Casts.isText(to) && PostgresTexts.differs(node)) {
+    if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(node)) {
       return convert(PostgresTexts.of(make, node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);

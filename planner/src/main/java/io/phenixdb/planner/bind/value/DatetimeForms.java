@@ -86,7 +86,7 @@ final class DatetimeForms {
       return resolved;
     }
     DataType type = fieldType(field);
-    if (functions.coercion().hasPostgresTypes()) {
+    if (functions.coercion().dialect().isPostgres()) {
       type =
           call.name().equals("DATE_PART")
               ? DataType.DOUBLE
@@ -105,7 +105,7 @@ final class DatetimeForms {
    * For PostgreSQL's clients a date as the second argument is its midnight in the session's zone.
    */
   private static @Nullable RexNode ofInstant(Functions functions, Call call) {
-    return functions.coercion().hasPostgresTypes() && call.type(1).kind() == TypeKind.DATE
+    return functions.coercion().dialect().isPostgres() && call.type(1).kind() == TypeKind.DATE
         ? functions.declared(
             call.to(
                 call.name(),
@@ -300,7 +300,7 @@ final class DatetimeForms {
                 .limit(to)
                 .skip(from)
                 .anyMatch(argument -> !argument.equals(make.integer(0)));
-    if (functions.coercion().hasPostgresTypes()) {
+    if (functions.coercion().dialect().isPostgres()) {
       return interval;
     }
     boolean dayTime = given.test(2, 7);

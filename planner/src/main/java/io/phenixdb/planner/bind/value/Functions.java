@@ -50,7 +50,7 @@ public final class Functions {
   public Functions(Coercion coercion, Supplier<PlanningContext> context) {
     this.coercion = coercion;
     this.resolver = new OverloadResolver(coercion);
-    this.arithmetic = new Arithmetic(coercion, context.get().postgresNames());
+    this.arithmetic = new Arithmetic(coercion);
     this.context = context;
   }
 

@@ -59,7 +59,7 @@ final class JsonForms {
   private static @Nullable RexNode ofRow(Functions functions, Call call) {
     Expressions make = functions.make();
     List<RexNode> fields = new Rows(functions.coercion()).fields(call.get(0));
-    if (fields == null || functions.context().postgresNames()) {
+    if (fields == null || functions.context().dialect().isPostgres()) {
       return null;
     }
     List<String> names = Rows.names(call.get(0));

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.bind.value;
 
+import java.util.function.Supplier;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.planner.function.ConstantOperator;
 import io.phenixdb.storage.type.DataType;
@@ -19,11 +21,11 @@ public final class Literals {
   private static final int MAX_NUMBER_CHARACTERS = 100;
 
   private final Expressions make;
-  private final BooleanSupplier postgresTypes;
+  private final Supplier<Dialect> dialect;
 
-  Literals(Expressions make, BooleanSupplier postgresTypes) {
+  Literals(Expressions make, Supplier<Dialect> dialect) {
     this.make = make;
-    this.postgresTypes = postgresTypes;
+    this.dialect = dialect;
   }
 
   /**
@@ -132,7 +134,7 @@ public final class Literals {
           .makeConstant((long) value.months(), make.type(DataType.INTERVAL_MONTH, false));
     }
     // One number of microseconds cannot tell a day from 24 hours.
-    boolean oneNumber = (value.days() == 0 && !postgresTypes.getAsBoolean()) || value.isDayTime();
+    boolean oneNumber = (value.days() == 0 && !dialect.get().isPostgres()) || value.isDayTime();
     if (value.months() != 0
         || !oneNumber
         || Math.abs(value.days()) >= Long.MAX_VALUE / MICROS_PER_DAY

@@ -48,7 +48,7 @@ final class PostgresTexts {
    * A call of a function that writes its arguments, with the client's texts for those that differ.
    */
   static Call written(Coercion coercion, Call call) {
-    boolean texts = coercion.hasPostgresTypes() && OF_TEXTS.contains(call.name());
+    boolean texts = coercion.dialect().isPostgres() && OF_TEXTS.contains(call.name());
     if (!texts && !OF_JSON.contains(call.name())) {
       return call;
     }

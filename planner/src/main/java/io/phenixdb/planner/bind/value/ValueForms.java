@@ -96,7 +96,7 @@ final class ValueForms {
           Form.of(
               2,
               (functions, call) ->
-                  functions.coercion().hasPostgresTypes()
+                  functions.coercion().dialect().isPostgres()
                           && (Casts.isInteger(call.type(0))
                               || call.type(0).kind() == TypeKind.DECIMAL)
                           && !hasDigits(call)
@@ -162,7 +162,7 @@ final class ValueForms {
   private static @Nullable RexNode exactly(Functions functions, Call call) {
     List<DataType> types = call.arguments().stream().map(Expressions::typeOf).toList();
     boolean hasBase = call.name().equals("LOG") && types.size() == 2;
-    if (!functions.coercion().hasPostgresTypes()
+    if (!functions.coercion().dialect().isPostgres()
         || !(hasBase || types.stream().anyMatch(type -> type.kind() == TypeKind.DECIMAL))
         || types.stream().anyMatch(type -> type.layout() == Layout.DOUBLE)) {
       return null;
@@ -174,7 +174,7 @@ final class ValueForms {
    * For PostgreSQL's clients AGE reads an untyped argument with a time zone, also beside a date.
    */
   private static @Nullable RexNode age(Functions functions, Call call) {
-    if (!functions.coercion().hasPostgresTypes()
+    if (!functions.coercion().dialect().isPostgres()
         || call.arguments().stream().allMatch(value -> Untyped.of(value) == null)
         || call.arguments().stream()
             .anyMatch(value ->
@@ -314,7 +314,7 @@ final class ValueForms {
       RexNode step = coercion.like(call.get(2), make.type(DataType.INTERVAL_MICROS, false));
       boolean narrow =
           Casts.isInterval(Expressions.typeOf(step)) && !IntervalTypes.hasTime(step.getType());
-      if (type.kind() == TypeKind.DATE && (!narrow || functions.context().postgresNames())) {
+      if (type.kind() == TypeKind.DATE && (!narrow || functions.context().dialect().isPostgres())) {
         values.replaceAll(value -> coercion.convert(value, DataType.TIMESTAMP_TZ));
       }
       values.add(Expressions.isFlexible(step) ? make.nullOf(DataType.INTERVAL_MICROS) : step);

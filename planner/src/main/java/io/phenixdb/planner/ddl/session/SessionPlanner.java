@@ -186,7 +186,7 @@ public final class SessionPlanner {
       String text = Options.text(value, value);
       boolean list = value instanceof SqlLiteral && text.contains(",");
       return name.equals("search_path")
-              && (list || text.equals("$user") || scope.context().postgresNames())
+              && (list || text.equals("$user") || scope.context().dialect().isPostgres())
           ? new Command.SetOption(name, list || text.isEmpty() ? text : Identifiers.text(text))
           : schema(value, text);
     }

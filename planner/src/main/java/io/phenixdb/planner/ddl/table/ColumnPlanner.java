@@ -78,7 +78,7 @@ public final class ColumnPlanner {
             && basic.getClass() == SqlBasicTypeNameSpec.class
             && basic.getTypeName().getSimple().equals(SqlTypeName.VARCHAR.name())
             && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
-    return varchar && scope.context().postgresNames() ? ColumnDefinition.VARCHAR : null;
+    return varchar && scope.context().dialect().isPostgres() ? ColumnDefinition.VARCHAR : null;
   }
 
   private void appendPlain(
