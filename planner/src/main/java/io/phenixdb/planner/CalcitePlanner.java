@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.storage.catalog.Dialect;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
@@ -42,6 +41,7 @@ import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.ArrayList;

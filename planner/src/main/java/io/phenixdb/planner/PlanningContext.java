@@ -1,14 +1,14 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.storage.catalog.Dialect;
-import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.List;
 import java.util.function.Function;
@@ -83,7 +83,10 @@ public record PlanningContext(
         user,
         statistics,
         newObjectId,
-        false, true, Dialect.STANDARD, true,
+        false,
+        true,
+        Dialect.STANDARD,
+        true,
         true,
         generatedKeys,
         null,
@@ -157,10 +160,10 @@ public record PlanningContext(
   }
 
   /** The same with a table that exists in the statement alone and has no rows yet. */
-  public PlanningContext withTable(CatalogWithTable other) {
-    TableStatistics known = new StatisticsWithoutTable(statistics, other.table().id());
+  public PlanningContext withTable(TableDefinition table) {
+    TableStatistics known = new StatisticsWithoutTable(statistics, table.id());
     return new PlanningContext(
-        other,
+        catalog.withDraft(table),
         schema,
         laterSchemas,
         temporarySchema,
@@ -258,9 +261,26 @@ public record PlanningContext(
   }
 
   /** The same for text in another dialect. */
-public PlanningContext withDialect(Dialect other) { return new PlanningContext(catalog, schema, laterSchemas, temporarySchema, user, statistics, newObjectId, internal, rewrites, other, externalAccess, rowSecurity, generatedKeys, definition, token); }
+  public PlanningContext withDialect(Dialect other) {
+    return new PlanningContext(
+        catalog,
+        schema,
+        laterSchemas,
+        temporarySchema,
+        user,
+        statistics,
+        newObjectId,
+        internal,
+        rewrites,
+        other,
+        externalAccess,
+        rowSecurity,
+        generatedKeys,
+        definition,
+        token);
+  }
 
-/** The same with the limits of a token, or without any for null. */
+  /** The same with the limits of a token, or without any for null. */
   public PlanningContext withToken(@Nullable TokenLimits other) {
     return new PlanningContext(
         catalog,

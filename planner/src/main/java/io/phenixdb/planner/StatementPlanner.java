@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
@@ -11,6 +10,7 @@ import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.ConstantEvaluation;
@@ -11,6 +10,7 @@ import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
@@ -19,6 +18,7 @@ import io.phenixdb.executor.transaction.TransactionMachine;
 import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -8,6 +7,7 @@ import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -103,7 +103,9 @@ final class SessionOptions {
       case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> onOff(transactions.defaultReadOnly());
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
       case SettingDefinition.TIME_ZONE ->
-          clientDialect.isPostgres() ? TimeZones.toPostgres(settings.zone()) : settings.get(setting);
+          clientDialect.isPostgres()
+              ? TimeZones.toPostgres(settings.zone())
+              : settings.get(setting);
       case SettingDefinition.INTERVAL_STYLE ->
           Objects.requireNonNullElse(settings.own(setting), defaultOf(setting));
       default -> settings.get(setting);
@@ -114,7 +116,8 @@ final class SessionOptions {
     SettingDefinition setting = own(name);
     String complete =
         switch (setting.name()) {
-          case SettingDefinition.TIME_ZONE -> clientDialect.isPostgres() ? TimeZones.fromPostgres(value) : value;
+          case SettingDefinition.TIME_ZONE ->
+              clientDialect.isPostgres() ? TimeZones.fromPostgres(value) : value;
           // A format alone keeps the field order, and an order alone keeps the format.
           case SettingDefinition.DATE_STYLE ->
               DateStyle.DEFAULT.with(settings.get(setting)).with(value).toString();
@@ -124,7 +127,12 @@ final class SessionOptions {
   }
 
   /** See {@link EmbeddedSession#setClientDialect}. */
-void setClientDialect(Dialect dialect) { clientDialect = dialect; if (dialect.isPostgres()) { transactions.usePostgresRules(); } }
+  void setClientDialect(Dialect dialect) {
+    clientDialect = dialect;
+    if (dialect.isPostgres()) {
+      transactions.usePostgresRules();
+    }
+  }
 
   /** Whether the client came through the PostgreSQL port. */
   boolean isPostgresClient() {
@@ -238,7 +246,8 @@ void setClientDialect(Dialect dialect) { clientDialect = dialect; if (dialect.is
   }
 
   private String defaultOf(SettingDefinition setting) {
-    if (clientDialect.isPostgres() && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
+    if (clientDialect.isPostgres()
+        && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
       return "read committed";
     }
     return clientDialect.isPostgres() && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
@@ -343,8 +352,7 @@ void setClientDialect(Dialect dialect) { clientDialect = dialect; if (dialect.is
       case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().authorize(value);
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
-      case SettingDefinition.CATALOG_NAMES ->
-          preparer.setDialect(SettingDefinition.dialect(value));
+      case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}
     }
     session.showSettings();

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
@@ -21,6 +20,7 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -430,7 +430,7 @@ final class StatementPreparer {
   }
 
   /** Sets the dialect of the session's statements; forgets all plans. */
-void setDialect(Dialect wanted) {
+  void setDialect(Dialect wanted) {
     dialect = wanted;
     clear();
   }

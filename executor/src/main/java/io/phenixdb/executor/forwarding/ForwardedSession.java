@@ -1,6 +1,5 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
@@ -11,6 +10,7 @@ import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.NodeChannel;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.forwarding.Request.Operation;
@@ -18,6 +17,7 @@ import io.phenixdb.executor.transaction.TransactionMachine;
 import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.InstantSource;

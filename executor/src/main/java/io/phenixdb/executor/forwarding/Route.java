@@ -1,10 +1,10 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;

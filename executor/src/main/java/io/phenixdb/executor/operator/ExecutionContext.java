@@ -1,6 +1,5 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.explain.OperatorProfile;
 import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.CatalogCalls;
@@ -20,6 +19,7 @@ import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -453,7 +453,9 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   /** The dialect of the session. */
-public Dialect dialect() { return SettingDefinition.dialect(setting(SettingDefinition.CATALOG_NAMES)); }
+  public Dialect dialect() {
+    return SettingDefinition.dialect(setting(SettingDefinition.CATALOG_NAMES));
+  }
 
   @Override
   public CatalogCalls catalogCalls() {

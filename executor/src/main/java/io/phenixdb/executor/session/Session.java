@@ -1,9 +1,9 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -52,8 +52,9 @@ public interface Session extends AutoCloseable {
   }
 
   /**
-   * Declares the dialect of the client's protocol, before the first statement. It selects the transaction rules, the defaults
-   * of settings, and the sign of offsets in the setting timezone: PostgreSQL's {@code UTC+3} lies west. SET does not change it.
+   * Declares the dialect of the client's protocol, before the first statement. It selects the
+   * transaction rules, the defaults of settings, and the sign of offsets in the setting timezone:
+   * PostgreSQL's {@code UTC+3} lies west. SET does not change it.
    */
   default void setClientDialect(Dialect dialect) {}
 

@@ -1,10 +1,10 @@
 package io.phenixdb.executor.setting;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.value.DateStyle;
 import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
@@ -489,6 +489,8 @@ public record SettingDefinition(
         "setting " + name + " cannot be '" + given + "'; allowed: " + allowed);
   }
 
-/** The dialect that a value of {@link #CATALOG_NAMES} selects. */
-public static Dialect dialect(String value) { return value.equals(POSTGRESQL_NAMES) ? Dialect.POSTGRESQL : Dialect.STANDARD; }
+  /** The dialect that a value of {@link #CATALOG_NAMES} selects. */
+  public static Dialect dialect(String value) {
+    return value.equals(POSTGRESQL_NAMES) ? Dialect.POSTGRESQL : Dialect.STANDARD;
+  }
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.workload;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 
 /**

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.database;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
@@ -31,6 +30,7 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.foreign.ForeignSources;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanStatistics;

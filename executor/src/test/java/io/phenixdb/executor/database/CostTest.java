@@ -1,6 +1,5 @@
 package io.phenixdb.executor.database;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,6 +18,7 @@ import io.phenixdb.executor.workload.StatementOrigin;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +91,8 @@ class CostTest {
   void cpuTimeIsChargedToTheSchemaAndRoleOfItsStatement() {
     StatementStatistics statistics = new StatementStatistics(db.clock, 10);
     StatementOrigin ann =
-        new StatementOrigin("ann", "ann", "shop", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
+        new StatementOrigin(
+            "ann", "ann", "shop", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
     new StatementTracker(new SessionStatistics(statistics), ann, false)
         .counters("SELECT 1", List.of())
         .add(1, 1, 1, Duration.ofMinutes(30).toNanos());

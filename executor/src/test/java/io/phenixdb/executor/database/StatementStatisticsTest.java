@@ -1,6 +1,5 @@
 package io.phenixdb.executor.database;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
@@ -20,6 +19,7 @@ import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.executor.workload.TrackedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.forwarding;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,6 +13,7 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.transaction.TransactionalSession;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.codec.ByteReader;
 import io.phenixdb.storage.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;

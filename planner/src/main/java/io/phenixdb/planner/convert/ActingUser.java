@@ -1,6 +1,5 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.ReadGuard;
@@ -9,6 +8,7 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -101,9 +101,11 @@ final class ActingUser {
   }
 
   /** Binds text that was written in a dialect. */
-<T> T in(Dialect dialect, Supplier<T> binding) { return as(acting.withDialect(dialect), binding); }
+  <T> T in(Dialect dialect, Supplier<T> binding) {
+    return as(acting.withDialect(dialect), binding);
+  }
 
-/** Plans in another context. */
+  /** Plans in another context. */
   <T> T as(PlanningContext context, Supplier<T> planning) {
     PlanningContext outer = acting;
     acting = context;

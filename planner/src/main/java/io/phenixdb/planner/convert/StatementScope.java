@@ -1,6 +1,5 @@
 package io.phenixdb.planner.convert;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.PlanningContext;
@@ -15,7 +14,6 @@ import io.phenixdb.planner.bind.value.Coercion;
 import io.phenixdb.planner.bind.value.Expressions;
 import io.phenixdb.planner.bind.value.ObjectNames;
 import io.phenixdb.planner.bind.value.ParameterTypes;
-import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.catalog.WorkingTable;
 import io.phenixdb.planner.collation.CollationRewriter;
 import io.phenixdb.planner.command.PlannedStatement;
@@ -38,6 +36,7 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
 import io.phenixdb.storage.access.RowPolicy;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -110,7 +109,8 @@ public final class StatementScope implements QueryPlanning {
     this.user = new ActingUser(context, query -> bind(query).rel());
     this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
     this.coercion =
-        new Coercion(new Expressions(builder, constants), parameterTypes, () -> user.context().dialect());
+        new Coercion(
+            new Expressions(builder, constants), parameterTypes, () -> user.context().dialect());
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
 
@@ -406,8 +406,8 @@ public final class StatementScope implements QueryPlanning {
     if (table.equals(context.catalog().table(table.id()))) {
       return scalarsOf(List.of(expression), source(table, alias), table);
     }
-    CatalogWithTable catalog = new CatalogWithTable(context.catalog(), table);
-    StatementScope scope = new StatementScope(user.context().withTable(catalog), graphs, constants);
+
+    StatementScope scope = new StatementScope(user.context().withTable(table), graphs, constants);
     try {
       return scope.scalarsOf(List.of(expression), source(table, alias), table);
     } finally {
@@ -417,7 +417,8 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression storedExpression(SqlNode expression, TableDefinition table) {
-    return user.in(Dialect.STANDARD,
+    return user.in(
+        Dialect.STANDARD,
         () -> user.inside(table, () -> expression(expression, table, table.name().name())));
   }
 

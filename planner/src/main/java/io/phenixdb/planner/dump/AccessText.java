@@ -153,14 +153,10 @@ final class AccessText {
     open.sort(Comparator.comparing(this::grant));
     List<PrivilegeGrant> given = new ArrayList<>();
     List<String> statements = new ArrayList<>();
-    catalog.functions().stream()
-        .filter(each -> each.traits().restricted())
-        .forEach(each ->
-            statements.add(
-                "REVOKE EXECUTE ON FUNCTION " + RoutineText.signature(each) + " FROM PUBLIC"));
+
     while (!open.isEmpty()) {
       AccessControl soFar =
-          new AccessControl(access.roles(), given, access.owners(), List.of(), false);
+          AccessControl.of(access.roles(), given, access.owners(), List.of(), List.of());
       Map<Boolean, List<PrivilegeGrant>> possible =
           open.stream()
               .collect(
@@ -182,8 +178,14 @@ final class AccessText {
       given.addAll(next);
       open = requireNonNull(possible.get(false));
     }
-    if (access.defaultSchemaRestricted()) {
-      statements.add("REVOKE USAGE ON SCHEMA " + Catalog.DEFAULT_SCHEMA + " FROM PUBLIC");
+    for (SecuredObject object :
+        access.restricted().stream()
+            .filter(names::containsKey)
+            .sorted(Comparator.comparing(names::get))
+            .toList()) {
+      statements.add(
+          "REVOKE %s ON %s %s FROM PUBLIC"
+              .formatted(object.publicPrivilege(), object.kind(), names.get(object)));
     }
     return statements;
   }

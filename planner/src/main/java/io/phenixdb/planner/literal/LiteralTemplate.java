@@ -1,9 +1,9 @@
 package io.phenixdb.planner.literal;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.planner.bind.value.Literals;
 import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
@@ -67,8 +67,7 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   }
 
   /** The template of a text in which the given literals of a statement are {@link #blanked}. */
-  static LiteralTemplate of(
-      String sql, String text, List<Literal> literals, Dialect dialect) {
+  static LiteralTemplate of(String sql, String text, List<Literal> literals, Dialect dialect) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.literal;
 
-import io.phenixdb.storage.catalog.Dialect;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.parser.grammar.LiteralScanner;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.literal;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.planner.bind.value.TypingTrace;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.parameter.ParameterCasts;
 import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.selectivity.ValueEstimates;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.literal;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.parser.grammar.LiteralScanner;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -25,7 +25,8 @@ class LiteralTemplateTest {
   /** The template of a statement that follows one whose digits 5 and letters x are others. */
   private @Nullable LiteralTemplate template(String sql) {
     assertNull(
-        shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), Dialect.STANDARD));
+        shapes.template(
+            sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), Dialect.STANDARD));
     return shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD);
   }
 
@@ -82,7 +83,8 @@ class LiteralTemplateTest {
     shapes.reject(Objects.requireNonNull(template(sql)));
     assertEquals(
         List.of(5L),
-        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD)).values());
+        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD))
+            .values());
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.phenixdb.server.postgres;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.Opening;
 import io.phenixdb.server.postgres.session.ClientSession;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.access;
 
+import io.phenixdb.storage.collection.PersistentMap;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
@@ -7,29 +8,22 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Roles, grants and owners of one catalog version, and the decisions that follow from them. A
- * change makes a new object. Immutable and thread-safe; a decision takes time linear in the number
- * of roles and grants, and is made when a statement is planned, not when it runs.
+ * change makes a new object. Immutable and thread-safe; a decision is made when a statement is
+ * planned, not when it runs.
  *
  * <p>While a database has no role at all, everybody may do everything. The session without a user,
  * which only the process that opened the database can have, is always a superuser.
- *
- * @param roles by name, each once
- * @param grants each grantee, privilege and object once
- * @param tokens each behind the token that created it
- * @param defaultSchemaRestricted whether {@link #DEFAULT_USAGE} was revoked
  */
-public record AccessControl(
-    List<RoleDefinition> roles,
-    List<PrivilegeGrant> grants,
-    List<ObjectOwner> owners,
-    List<TokenDefinition> tokens,
-    boolean defaultSchemaRestricted) {
+public final class AccessControl {
   /** The grantee that stands for every role. */
   public static final String PUBLIC = "public";
 
@@ -47,38 +41,112 @@ public record AccessControl(
 
   /** No role: everything is allowed. */
   public static final AccessControl OPEN =
-      new AccessControl(List.of(), List.of(), List.of(), List.of(), false);
+      new AccessControl(PersistentMap.empty(), PersistentMap.empty(), List.of(), null);
 
-  public AccessControl {
-    roles = List.copyOf(roles);
-    grants = List.copyOf(grants);
-    owners = List.copyOf(owners);
-    tokens = List.copyOf(tokens);
+  private final PersistentMap<String, RoleDefinition> roles;
+  private final PersistentMap<SecuredObject, AccessList> lists;
+  private final List<TokenDefinition> tokens;
+  private final @Nullable Consumer<Function<AccessControl, ?>> observer;
+
+  private AccessControl(
+      PersistentMap<String, RoleDefinition> roles,
+      PersistentMap<SecuredObject, AccessList> lists,
+      List<TokenDefinition> tokens,
+      @Nullable Consumer<Function<AccessControl, ?>> observer) {
+    this.roles = roles;
+    this.lists = lists;
+    this.tokens = List.copyOf(tokens);
+    this.observer = observer;
+  }
+
+  /** From the lists of a manifest. */
+  public static AccessControl of(
+      List<RoleDefinition> roles,
+      List<PrivilegeGrant> grants,
+      List<ObjectOwner> owners,
+      List<TokenDefinition> tokens,
+      List<SecuredObject> restricted) {
+    PersistentMap<String, RoleDefinition> byName = PersistentMap.empty();
+    for (RoleDefinition role : roles) {
+      byName = byName.with(role.name(), role);
+    }
+    AccessControl all = new AccessControl(byName, OPEN.lists, tokens, null);
+    for (ObjectOwner owner : owners) {
+      all = all.with(owner.object(), new AccessList(owner.owner(), List.of(), false));
+    }
+    for (PrivilegeGrant grant : grants) {
+      all = all.with(grant.object(), all.on(grant.object()).with(grant));
+    }
+    for (SecuredObject object : restricted) {
+      all = all.withRestriction(object, true);
+    }
+    return all;
+  }
+
+  /** A copy that reports each lookup, so that it can be repeated on another version. */
+  public AccessControl observedBy(Consumer<Function<AccessControl, ?>> lookups) {
+    return new AccessControl(
+        roles, lists, tokens, observer == null ? lookups : observer.andThen(lookups));
+  }
+
+  /** Every decision reads the fields through this. */
+  private <T extends @Nullable Object> T read(Function<AccessControl, T> lookup) {
+    if (observer != null) {
+      observer.accept(lookup);
+    }
+    return lookup.apply(this);
   }
 
   /** Whether there is no role, so that nothing is checked. */
   public boolean isOpen() {
-    return roles.isEmpty();
+    return read(all -> all.roles.isEmpty());
+  }
+
+  /** All roles, by name. */
+  public List<RoleDefinition> roles() {
+    return read(all -> all.roles).valueList();
   }
 
   /** A role, or null. */
   public @Nullable RoleDefinition role(String name) {
-    for (RoleDefinition role : roles) {
-      if (role.name().equals(name)) {
-        return role;
-      }
-    }
-    return null;
+    return read(all -> all.roles.get(name));
+  }
+
+  /** All tokens, each behind the token that created it. */
+  public List<TokenDefinition> tokens() {
+    return read(all -> all.tokens);
+  }
+
+  /** The owner of an object and the privileges on it. */
+  public AccessList on(SecuredObject object) {
+    return read(all -> all.lists.getOrDefault(object, AccessList.DEFAULT));
+  }
+
+  /** The grants on all objects. */
+  public List<PrivilegeGrant> grants() {
+    return entries().flatMap(each -> each.getValue().grants().stream()).toList();
+  }
+
+  /** The owners of all objects that belong to a role. */
+  public List<ObjectOwner> owners() {
+    return entries()
+        .map(each -> new ObjectOwner(each.getKey(), each.getValue().owner()))
+        .filter(each -> !each.owner().equals(NO_USER))
+        .toList();
+  }
+
+  /** The objects whose {@link SecuredObject#publicPrivilege} was revoked. */
+  public List<SecuredObject> restricted() {
+    return entries().filter(each -> each.getValue().restricted()).map(Map.Entry::getKey).toList();
+  }
+
+  private Stream<Map.Entry<SecuredObject, AccessList>> entries() {
+    return read(all -> all.lists).entrySet().stream();
   }
 
   /** The owner of an object; {@link #NO_USER} when it belongs to the superusers. */
   public String owner(SecuredObject object) {
-    for (ObjectOwner owner : owners) {
-      if (owner.object().equals(object)) {
-        return owner.owner();
-      }
-    }
-    return NO_USER;
+    return on(object).owner();
   }
 
   /** A role and all roles that it is a member of, directly or not; empty for an unknown role. */
@@ -107,9 +175,7 @@ public record AccessControl(
 
   /** Whether a user has a privilege: as superuser, owner, grantee, member of one, or PUBLIC. */
   public boolean has(String user, Privilege privilege, SecuredObject object) {
-    return (!defaultSchemaRestricted
-            && privilege == Privilege.USAGE
-            && object.equals(DEFAULT_USAGE.object()))
+    return (privilege == object.publicPrivilege() && !on(object).restricted())
         || has(user, privilege, object, false);
   }
 
@@ -127,12 +193,10 @@ public record AccessControl(
     if (names.isEmpty()) {
       return false;
     }
-    for (PrivilegeGrant grant : grants) {
+    for (PrivilegeGrant grant : on(object).grants()) {
       boolean applies = grant.grantee().equals(PUBLIC) || names.contains(grant.grantee());
-      if (applies
-          && grant.privilege() == privilege
-          && grant.object().equals(object)
-          && (grant.grantable() || !withGrantOption)) {
+      if (applies && grant.privilege() == privilege && (grant.grantable() || !withGrantOption)) {
+
         return true;
       }
     }
@@ -141,11 +205,7 @@ public record AccessControl(
 
   /** With a role made or replaced. */
   public AccessControl withRole(RoleDefinition role) {
-    List<RoleDefinition> changed = new ArrayList<>(roles);
-    changed.removeIf(known -> known.name().equals(role.name()));
-    changed.add(role);
-    AccessControl after =
-        new AccessControl(changed, grants, owners, tokens, defaultSchemaRestricted);
+    AccessControl after = new AccessControl(roles.with(role.name(), role), lists, tokens, observer);
     for (RoleDefinition.Membership membership : role.memberOf()) {
       if (after.role(membership.role()) == null) {
         throw unknown(membership.role());
@@ -170,8 +230,8 @@ public record AccessControl(
       throw unknown(name);
     }
     boolean used =
-        owners.stream().anyMatch(owner -> owner.owner().equals(name))
-            || grants.stream()
+        owners().stream().anyMatch(owner -> owner.owner().equals(name))
+            || grants().stream()
                 .anyMatch(grant -> grant.grantee().equals(name) || grant.grantor().equals(name));
     if (used) {
       throw new DatabaseException(
@@ -181,22 +241,21 @@ public record AccessControl(
               + " cannot be dropped: it owns objects, or privileges were granted to or by it;"
               + " change the owner and revoke them first");
     }
-    List<RoleDefinition> changed = new ArrayList<>();
-    for (RoleDefinition role : roles) {
-      if (!role.name().equals(name)) {
-        changed.add(
-            role.withMemberships(
-                role.memberOf().stream()
-                    .filter(membership -> !membership.role().equals(name))
-                    .toList()));
-      }
+    PersistentMap<String, RoleDefinition> changed = roles.without(name);
+    for (RoleDefinition role : changed.values()) {
+      changed =
+          changed.with(
+              role.name(),
+              role.withMemberships(
+                  role.memberOf().stream()
+                      .filter(membership -> !membership.role().equals(name))
+                      .toList()));
     }
     return new AccessControl(
         changed,
-        grants,
-        owners,
-        tokens.stream().filter(token -> !token.role().equals(name)).toList(),
-        defaultSchemaRestricted);
+        lists,
+        tokens().stream().filter(token -> !token.role().equals(name)).toList(),
+        observer);
   }
 
   /** With a privilege granted; a grant option that was there stays. */
@@ -204,40 +263,17 @@ public record AccessControl(
     if (!grant.grantee().equals(PUBLIC) && role(grant.grantee()) == null) {
       throw unknown(grant.grantee());
     }
-    for (PrivilegeGrant known : grants) {
-      if (known.isSameRight(grant) && (known.grantable() || !grant.grantable())) {
-        return this;
-      }
-    }
-    List<PrivilegeGrant> changed = new ArrayList<>(grants);
-    changed.removeIf(known -> known.isSameRight(grant));
-    changed.add(grant);
-    return new AccessControl(
-        roles,
-        changed,
-        owners,
-        tokens,
-        defaultSchemaRestricted && !grant.isSameRight(DEFAULT_USAGE));
+    return with(grant.object(), on(grant.object()).with(grant));
   }
 
   /** Without a privilege, or with {@code grantable} without the right to grant it alone. */
   public AccessControl withoutGrant(PrivilegeGrant revoked) {
-    List<PrivilegeGrant> changed = new ArrayList<>();
-    for (PrivilegeGrant known : grants) {
-      if (!known.isSameRight(revoked)) {
-        changed.add(known);
-      } else if (revoked.grantable()) {
-        changed.add(
-            new PrivilegeGrant(
-                known.grantee(), known.privilege(), known.object(), false, known.grantor()));
-      }
-    }
-    return new AccessControl(
-        roles,
-        changed,
-        owners,
-        tokens,
-        defaultSchemaRestricted || (revoked.isSameRight(DEFAULT_USAGE) && !revoked.grantable()));
+    return with(revoked.object(), on(revoked.object()).without(revoked));
+  }
+
+  /** With the {@link SecuredObject#publicPrivilege} of an object revoked or granted. */
+  public AccessControl withRestriction(SecuredObject object, boolean restricted) {
+    return with(object, new AccessList(owner(object), on(object).grants(), restricted));
   }
 
   /** With another owner of an object. */
@@ -245,48 +281,29 @@ public record AccessControl(
     if (role(owner.owner()) == null) {
       throw unknown(owner.owner());
     }
-    List<ObjectOwner> changed = new ArrayList<>(ownersBut(owner.object()));
-    changed.add(owner);
-    return new AccessControl(roles, grants, changed, tokens, defaultSchemaRestricted);
+    AccessList old = on(owner.object());
+    return with(owner.object(), new AccessList(owner.owner(), old.grants(), old.restricted()));
   }
 
   /** Without what was said of an object that is gone. */
   public AccessControl without(SecuredObject object) {
-    return new AccessControl(
-        roles,
-        grants.stream().filter(grant -> !grant.object().equals(object)).toList(),
-        ownersBut(object),
-        tokens,
-        defaultSchemaRestricted);
+    return with(object, AccessList.DEFAULT);
   }
 
   /** With what was said of one object said of another. */
   public AccessControl moved(SecuredObject from, SecuredObject to) {
-    return new AccessControl(
-        roles,
-        grants.stream()
-            .map(grant ->
-                grant.object().equals(from)
-                    ? new PrivilegeGrant(
-                        grant.grantee(), grant.privilege(), to, grant.grantable(), grant.grantor())
-                    : grant)
-            .toList(),
-        owners.stream()
-            .map(owner -> owner.object().equals(from) ? new ObjectOwner(to, owner.owner()) : owner)
-            .toList(),
-        tokens,
-        defaultSchemaRestricted);
+    return without(from).with(to, on(from).movedTo(to));
   }
 
   /** A token, or null. */
   public @Nullable TokenDefinition token(String name) {
-    return tokens.stream().filter(token -> token.name().equals(name)).findAny().orElse(null);
+    return tokens().stream().filter(token -> token.name().equals(name)).findAny().orElse(null);
   }
 
   /** The names of a token and of all tokens that derive from it. */
   public Set<String> withDerivedTokens(String name) {
     Set<String> family = new HashSet<>(Set.of(name));
-    for (TokenDefinition token : tokens) {
+    for (TokenDefinition token : tokens()) {
       if (family.contains(token.parent())) {
         family.add(token.name());
       }
@@ -311,11 +328,7 @@ public record AccessControl(
           SqlState.UNDEFINED_OBJECT, "token " + token.parent() + " was revoked");
     }
     return new AccessControl(
-        roles,
-        grants,
-        owners,
-        Stream.concat(tokens.stream(), Stream.of(token)).toList(),
-        defaultSchemaRestricted);
+        roles, lists, Stream.concat(tokens().stream(), Stream.of(token)).toList(), observer);
   }
 
   /** Without a token and the tokens that derive from it. */
@@ -323,10 +336,9 @@ public record AccessControl(
     Set<String> family = withDerivedTokens(name);
     return new AccessControl(
         roles,
-        grants,
-        owners,
-        tokens.stream().filter(token -> !family.contains(token.name())).toList(),
-        defaultSchemaRestricted);
+        lists,
+        tokens().stream().filter(token -> !family.contains(token.name())).toList(),
+        observer);
   }
 
   /** The SCRAM verifiers of a role's password, if it has one, and then of its tokens. */
@@ -343,11 +355,12 @@ public record AccessControl(
 
   /** The tokens of a role. */
   public List<TokenDefinition> tokensOf(String role) {
-    return tokens.stream().filter(token -> token.role().equals(role)).toList();
+    return tokens().stream().filter(token -> token.role().equals(role)).toList();
   }
 
-  private List<ObjectOwner> ownersBut(SecuredObject object) {
-    return owners.stream().filter(owner -> !owner.object().equals(object)).toList();
+  private AccessControl with(SecuredObject object, AccessList list) {
+    return new AccessControl(
+        roles, lists.with(object, list.equals(AccessList.DEFAULT) ? null : list), tokens, observer);
   }
 
   private static DatabaseException unknown(String role) {

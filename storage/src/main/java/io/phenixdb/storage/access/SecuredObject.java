@@ -1,7 +1,9 @@
 package io.phenixdb.storage.access;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An object that has an owner and privileges.
@@ -9,10 +11,16 @@ import java.util.Set;
  * @param id of a table, view, sequence, graph, function or server; 0 for a schema
  * @param schema name of a schema; empty for everything else
  */
-public record SecuredObject(Kind kind, long id, String schema) {
+public record SecuredObject(Kind kind, long id, String schema)
+    implements Comparable<SecuredObject> {
 
   /** The name of the schema that every database has. */
   public static final String DEFAULT_SCHEMA = "main";
+
+  private static final Comparator<SecuredObject> ORDER =
+      Comparator.comparingLong(SecuredObject::id)
+          .thenComparing(SecuredObject::schema)
+          .thenComparing(SecuredObject::kind);
 
   /** What the object is. */
   public enum Kind {
@@ -66,5 +74,19 @@ public record SecuredObject(Kind kind, long id, String schema) {
   /** Anything but a schema. */
   public static SecuredObject of(Kind kind, long id) {
     return new SecuredObject(kind, id, "");
+  }
+
+  /** The privilege that PUBLIC has until it is revoked, or null. */
+  public @Nullable Privilege publicPrivilege() {
+    return switch (kind) {
+      case FUNCTION -> Privilege.EXECUTE;
+      case SCHEMA -> schema.equals(DEFAULT_SCHEMA) ? Privilege.USAGE : null;
+      case TABLE, VIEW, SEQUENCE, GRAPH, SERVER -> null;
+    };
+  }
+
+  @Override
+  public int compareTo(SecuredObject other) {
+    return ORDER.compare(this, other);
   }
 }

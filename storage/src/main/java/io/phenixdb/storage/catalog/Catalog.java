@@ -5,11 +5,11 @@ import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,18 @@ public interface Catalog {
    */
   long version();
 
-  SortedSet<String> schemas();
+  /** The names of the schemas, in order. */
+  Set<String> schemas();
+
+  default boolean hasSchema(String name) {
+    return schemas().contains(name);
+  }
+
+  /** The part of a map that is in a schema. */
+  static <T> SortedMap<QualifiedName, T> inSchema(
+      SortedMap<QualifiedName, T> objects, String schema) {
+    return objects.subMap(QualifiedName.firstIn(schema), QualifiedName.firstAfter(schema));
+  }
 
   @Nullable TableDefinition table(QualifiedName name);
 
@@ -49,16 +60,6 @@ public interface Catalog {
   @Nullable SequenceDefinition sequence(long id);
 
   @Nullable TypeDefinition type(QualifiedName name);
-
-  /** The type with an id, or null. */
-  default @Nullable TypeDefinition type(long id) {
-    for (TypeDefinition type : types().values()) {
-      if (type.id() == id) {
-        return type;
-      }
-    }
-    return null;
-  }
 
   @Nullable PropertyGraphDefinition graph(QualifiedName name);
 
@@ -78,7 +79,7 @@ public interface Catalog {
   default List<LookupIndex> lookupIndexesOf(long tableId) {
     List<LookupIndex> found = new ArrayList<>(indexesOf(tableId));
     found.removeIf(index -> ((IndexDefinition) index).traits().unbuilt());
-    for (PropertyGraphDefinition graph : graphs().values()) {
+    for (PropertyGraphDefinition graph : graphsOf(tableId)) {
       for (int i = 0; i < graph.edgeTables().size(); i++) {
         if (graph.edgeTables().get(i).tableId() == tableId) {
           found.add(new EdgeEnd(graph, i, true));
@@ -125,21 +126,11 @@ public interface Catalog {
   /** The triggers of all tables. */
   Collection<TriggerDefinition> triggers();
 
-  /** The triggers of a table in the order in which they run. */
-  default List<TriggerDefinition> triggersOf(long tableId) {
-    return triggers().stream()
-        .filter(trigger -> trigger.tableId() == tableId)
-        .sorted(Comparator.comparing(TriggerDefinition::name))
-        .toList();
-  }
-
   /** The name of the table, partition or view that a trigger is for. */
   default QualifiedName relationOf(TriggerDefinition trigger) {
-    return views().values().stream()
-        .filter(view -> view.id() == trigger.relationId())
-        .map(ViewDefinition::name)
-        .findFirst()
-        .orElseGet(() -> Objects.requireNonNull(table(trigger.tableId())).name());
+    return view(trigger.relationId()) instanceof ViewDefinition view
+        ? view.name()
+        : Objects.requireNonNull(table(trigger.tableId())).name();
   }
 
   /** When a trigger runs, in SQL: BEFORE, AFTER or INSTEAD OF. */
@@ -148,15 +139,6 @@ public interface Catalog {
       return "AFTER";
     }
     return trigger.eachRow() && table(trigger.tableId()) == null ? "INSTEAD OF" : "BEFORE";
-  }
-
-  /** The table of which a view is a partition; null for other views. Linear in the tables. */
-  default @Nullable TableDefinition partitioned(long viewId) {
-    return tables().values().stream()
-        .filter(
-            table -> table.partitioning() instanceof Partitioning all && all.ofView(viewId) != null)
-        .findFirst()
-        .orElse(null);
   }
 
   /** The catalog as it would be after some changes; it raises what committing them would. */
@@ -222,4 +204,76 @@ public interface Catalog {
 
   /** The shards, and how tables are distributed over them. */
   Sharding sharding();
+
+  /** The type with an id, or null. */
+  @Nullable TypeDefinition type(long id);
+
+  /** The view with an id, or null. */
+  @Nullable ViewDefinition view(long id);
+
+  /** The graph with an id, or null. */
+  @Nullable PropertyGraphDefinition graph(long id);
+
+  /** The trigger with an id, or null. */
+  @Nullable TriggerDefinition trigger(long id);
+
+  /** The ordered index with an id, or null. */
+  @Nullable IndexDefinition index(long id);
+
+  /** The table of an index of any kind, or null. */
+  @Nullable TableDefinition tableOfIndex(long id);
+
+  /** The table of which a view is a partition; null for other views. */
+  @Nullable TableDefinition partitioned(long viewId);
+
+  /** The triggers of a table in the order in which they run. */
+  List<TriggerDefinition> triggersOf(long tableId);
+
+  /** The tables that have a foreign key to a table, in the order of their names. */
+  List<TableDefinition> childrenOf(long tableId);
+
+  /** The tables that inherit a table directly. */
+  List<TableDefinition> heirsOf(long tableId);
+
+  /** The tables with a column that {@linkplain ColumnDefinition#uses uses} a type. */
+  List<TableDefinition> tablesUsing(long typeId);
+
+  /** The types whose definitions name another type. */
+  List<TypeDefinition> typesUsing(long typeId);
+
+  /** The tables with a generated column or an indexed expression. */
+  List<TableDefinition> tablesWithExpressions();
+
+  /** All continuous aggregates. */
+  List<TableDefinition> continuousAggregates();
+
+  /** The sequences that a table owns. */
+  List<SequenceDefinition> sequencesOf(long tableId);
+
+  /** The graphs that have a table among their elements. */
+  List<PropertyGraphDefinition> graphsOf(long tableId);
+
+  /** The functions and procedures of a schema. */
+  List<FunctionDefinition> functionsIn(String schema);
+
+  /** The {@link #comments} of an object and of its parts. */
+  List<Comment> commentsOf(long id);
+
+  /**
+   * The catalog with a table that a statement is about to create or alter, without any validation.
+   * Its checks and defaults are bound in this.
+   */
+  Catalog withDraft(TableDefinition table);
+
+  /** The tables that hold values of a type, also through other types. */
+  default List<TableDefinition> tablesHolding(long typeId) {
+    return Stream.concat(
+            tablesUsing(typeId).stream(),
+            typesUsing(typeId).stream().flatMap(type -> tablesHolding(type.id()).stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** The triggers that call a function. */
+  List<TriggerDefinition> triggersCalling(long functionId);
 }

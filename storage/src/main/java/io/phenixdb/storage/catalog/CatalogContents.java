@@ -5,6 +5,7 @@ import io.phenixdb.storage.access.PrivilegeGrant;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.TokenDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas names, the default schema included
  * @param sharding null for a database without shards
- * @param defaultSchemaRestricted whether USAGE on the default schema was revoked from PUBLIC
+ * @param restricted the objects, other than functions, whose default privilege was revoked from
+ *     PUBLIC
  */
 public record CatalogContents(
     long version,
@@ -41,7 +43,7 @@ public record CatalogContents(
     List<ForeignServer> servers,
     List<TokenDefinition> tokens,
     @Nullable Sharding sharding,
-    boolean defaultSchemaRestricted) {
+    List<SecuredObject> restricted) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -65,5 +67,6 @@ public record CatalogContents(
     collations = List.copyOf(collations);
     servers = List.copyOf(servers);
     tokens = List.copyOf(tokens);
+    restricted = List.copyOf(restricted);
   }
 }

@@ -3,172 +3,230 @@ package io.phenixdb.storage.catalog;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.collection.PersistentMap;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** A catalog under change: copies of the maps of a version. Confined to one thread. */
+/**
+ * A catalog under change: it starts with the persistent maps of a version. Confined to one thread.
+ */
 final class CatalogEditor {
-  final SortedSet<String> schemas = new TreeSet<>();
-  final SortedMap<QualifiedName, TableDefinition> tables = new TreeMap<>();
-  final SortedMap<QualifiedName, ViewDefinition> views = new TreeMap<>();
-  final SortedMap<QualifiedName, SequenceDefinition> sequences = new TreeMap<>();
-  final SortedMap<QualifiedName, TypeDefinition> types = new TreeMap<>();
-  final SortedMap<QualifiedName, PropertyGraphDefinition> graphs = new TreeMap<>();
-  final SortedMap<QualifiedName, IndexDefinition> indexes = new TreeMap<>();
-  final SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes = new TreeMap<>();
-  final SortedMap<QualifiedName, TextIndexDefinition> textIndexes = new TreeMap<>();
-
-  final SortedMap<Long, FunctionDefinition> functions = new TreeMap<>();
-  final SortedMap<Long, TriggerDefinition> triggers = new TreeMap<>();
+  PersistentMap<String, String> schemas = PersistentMap.empty();
+  ObjectIndex<QualifiedName, TableDefinition> tables =
+      new ObjectIndex<>(TableDefinition::id, TableDefinition::name, Link::of);
+  ObjectIndex<QualifiedName, ViewDefinition> views =
+      new ObjectIndex<>(ViewDefinition::id, ViewDefinition::name, _ -> Set.of());
+  ObjectIndex<QualifiedName, SequenceDefinition> sequences =
+      new ObjectIndex<>(
+          SequenceDefinition::id,
+          SequenceDefinition::name,
+          each -> Link.toTable(each.ownerTableId()));
+  ObjectIndex<QualifiedName, TypeDefinition> types =
+      new ObjectIndex<>(TypeDefinition::id, TypeDefinition::name, Link::of);
+  ObjectIndex<QualifiedName, PropertyGraphDefinition> graphs =
+      new ObjectIndex<>(PropertyGraphDefinition::id, PropertyGraphDefinition::name, Link::of);
+  ObjectIndex<QualifiedName, IndexDefinition> indexes =
+      new ObjectIndex<>(IndexDefinition::id, IndexDefinition::name, Link::of);
+  ObjectIndex<QualifiedName, VectorIndexDefinition> vectorIndexes =
+      new ObjectIndex<>(
+          VectorIndexDefinition::id,
+          VectorIndexDefinition::name,
+          each -> Link.toTable(each.tableId()));
+  ObjectIndex<QualifiedName, TextIndexDefinition> textIndexes =
+      new ObjectIndex<>(
+          TextIndexDefinition::id, TextIndexDefinition::name, each -> Link.toTable(each.tableId()));
+  ObjectIndex<Overload, FunctionDefinition> functions =
+      new ObjectIndex<>(FunctionDefinition::id, Overload::of, _ -> Set.of());
+  ObjectIndex<Long, TriggerDefinition> triggers =
+      new ObjectIndex<>(TriggerDefinition::id, TriggerDefinition::id, Link::of);
+  StoredTables stored = StoredTables.NONE;
 
   final List<TierPolicy> tierPolicies = new ArrayList<>();
   final List<TierDefinition> tiers = new ArrayList<>();
 
-  final List<Comment> comments = new ArrayList<>();
+  PersistentMap<Comment.Key, Comment> comments = PersistentMap.empty();
   final List<ForeignServer> servers = new ArrayList<>();
-  final SortedMap<QualifiedName, Collation> collations = new TreeMap<>();
+  PersistentMap<QualifiedName, Collation> collations = PersistentMap.empty();
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
   Sharding sharding = Sharding.NONE;
 
+  /** The ids of the objects that the current change has altered, or has given or taken a part. */
+  private final Set<Long> touched = new HashSet<>();
+
+  /** The comments whose objects the changes may have dropped. */
+  final Set<Comment.Key> commentsToCheck = new HashSet<>();
+
   CatalogEditor() {}
 
   CatalogEditor(CatalogVersion base) {
-    schemas.addAll(base.schemas);
-    tables.putAll(base.tables);
-    views.putAll(base.views);
-    sequences.putAll(base.sequences);
-    types.putAll(base.types);
-    graphs.putAll(base.graphs);
-    indexes.putAll(base.indexes);
-    vectorIndexes.putAll(base.vectorIndexes);
-    textIndexes.putAll(base.textIndexes);
-    functions.putAll(base.functions);
-    triggers.putAll(base.triggers);
+    schemas = base.schemas;
+    tables = base.tables;
+    views = base.views;
+    sequences = base.sequences;
+    types = base.types;
+    graphs = base.graphs;
+    indexes = base.indexes;
+    vectorIndexes = base.vectorIndexes;
+    textIndexes = base.textIndexes;
+    functions = base.functions;
+    triggers = base.triggers;
     tierPolicies.addAll(base.tierPolicies);
     tiers.addAll(base.tiers);
-    comments.addAll(base.comments);
+    comments = base.comments;
     servers.addAll(base.servers);
-    collations.putAll(base.collations);
+    collations = base.collations;
+    stored = base.stored;
     access = base.access;
     rowPolicies = base.rowPolicies;
     sharding = base.sharding;
   }
 
   void apply(CatalogChange change) {
+    touched.clear();
     make(change);
-    Inheritance.requireSupported(this);
-    ForeignObjects.requireConsistent(this);
-    ShardedTables.requireSupported(this);
+    ForeignObjects.requireMappedRoles(this);
+    for (long id : touched) {
+      Comment.of(comments, id).forEach(comment -> commentsToCheck.add(comment.key()));
+      if (tables.get(id) instanceof TableDefinition table) {
+        Inheritance.requireSupported(this, table);
+        ForeignObjects.requireSupported(this, table);
+        ShardedTables.requireSupported(this, table);
+      }
+    }
+  }
+
+  /** Adds or replaces a table, with the current state of its types. */
+  void put(TableDefinition written) {
+    TableDefinition table = TypeUses.current(written, types.byId());
+    stored = stored.withTable(table.id(), tables.get(table.id()), table);
+    tables = tables.with(table);
+    touched.add(table.id());
+    touched.addAll(Lineage.of(table).parentIds());
+    if (table.continuous() != null) {
+      table.continuous().sources().forEach(source -> touched.add(source.tableId()));
+    }
+  }
+
+  void put(PropertyGraphDefinition graph) {
+    stored = stored.withGraph(graphs.get(graph.name()), graph);
+    graphs = graphs.with(graph);
+  }
+
+  /** The stored form of a function says whether PUBLIC may call it. */
+  void put(FunctionDefinition function) {
+    functions = functions.with(function);
+    access =
+        access.withRestriction(
+            SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id()),
+            function.traits().restricted());
+  }
+
+  void put(Comment comment) {
+    comments = comments.with(comment.key(), comment.text().isEmpty() ? null : comment);
+    commentsToCheck.add(comment.key());
   }
 
   private void make(CatalogChange change) {
     switch (change) {
       case CatalogChange.CreateSchema create -> {
-        if (!schemas.add(create.name())) {
+        if (schemas.containsKey(create.name())) {
           throw taken(SqlState.DUPLICATE_OBJECT, "schema", create.name());
         }
+        schemas = schemas.with(create.name(), create.name());
       }
       case CatalogChange.DropSchema drop -> dropSchema(drop.name());
       case CatalogChange.CreateTable create -> {
         requireFreeRelation(create.table().name());
         checkTable(create.table());
-        tables.put(create.table().name(), TypeUses.current(create.table(), types.values()));
+        put(create.table());
       }
       case CatalogChange.AlterTable alter -> alterTable(alter.table());
       case CatalogChange.DropTable drop -> dropTable(drop.tableId());
       case CatalogChange.CreateView create -> {
-        if (!create.replace() || !views.containsKey(create.view().name())) {
+        if (!create.replace() || !views.byName().containsKey(create.view().name())) {
           requireFreeRelation(create.view().name());
         }
         // One with the id of an existing view renames that.
-        views
-            .values()
-            .removeIf(
-                old -> old.id() == create.view().id() && !old.name().equals(create.view().name()));
-        ViewDefinition replaced = views.put(create.view().name(), create.view());
+        ViewDefinition replaced = views.get(create.view().name());
+        views = views.with(create.view());
         if (replaced != null) {
           inherit(SecuredObject.Kind.VIEW, replaced.id(), create.view().id());
         }
       }
       case CatalogChange.DropView drop -> {
-        remove(views, ViewDefinition::id, drop.viewId(), "view");
+        views = remove(views, drop.viewId(), "view");
         forget(SecuredObject.Kind.VIEW, drop.viewId());
-        triggers.values().removeIf(trigger -> trigger.tableId() == drop.viewId());
+        dropTriggers(drop.viewId());
       }
       case CatalogChange.CreateIndex create -> {
         requireFreeIndex(create.index().name());
         requireColumns(create.index().tableId(), create.index().columns());
-        indexes.put(create.index().name(), create.index());
+        indexes = indexes.with(create.index());
       }
       case CatalogChange.CreateVectorIndex create -> {
         requireFreeIndex(create.index().name());
         requireColumns(create.index().tableId(), List.of(create.index().column()));
-        vectorIndexes.put(create.index().name(), create.index());
+        vectorIndexes = vectorIndexes.with(create.index());
       }
       case CatalogChange.CreateTextIndex create -> {
         requireFreeIndex(create.index().name());
         requireColumns(create.index().tableId(), create.index().columns());
-        textIndexes.put(create.index().name(), create.index());
+        textIndexes = textIndexes.with(create.index());
       }
       case CatalogChange.DropIndex drop -> dropIndex(drop.indexId());
       case CatalogChange.CreateSequence create -> {
         requireFreeRelation(create.sequence().name());
-        sequences.put(create.sequence().name(), create.sequence());
+        sequences = sequences.with(create.sequence());
       }
       case CatalogChange.AlterSequence alter -> {
-        remove(sequences, SequenceDefinition::id, alter.sequence().id(), "sequence");
+        sequences = remove(sequences, alter.sequence().id(), "sequence");
         requireFreeRelation(alter.sequence().name());
-        sequences.put(alter.sequence().name(), alter.sequence());
+        sequences = sequences.with(alter.sequence());
       }
       case CatalogChange.DropSequence drop -> {
-        remove(sequences, SequenceDefinition::id, drop.sequenceId(), "sequence");
+        sequences = remove(sequences, drop.sequenceId(), "sequence");
         forget(SecuredObject.Kind.SEQUENCE, drop.sequenceId());
       }
       case CatalogChange.PutType put -> putType(put.type());
       case CatalogChange.DropType drop -> {
-        TypeUses.requireUnused(drop.typeId(), tables.values(), types.values());
-        remove(types, TypeDefinition::id, drop.typeId(), "type");
+        TypeUses.requireUnused(
+            drop.typeId(),
+            tables.linked(Link.Kind.TYPE, drop.typeId()),
+            types.linked(Link.Kind.TYPE, drop.typeId()));
+        types = remove(types, drop.typeId(), "type");
       }
       case CatalogChange.PutFunction put -> putFunction(put.function());
       case CatalogChange.DropFunction drop -> {
-        for (TriggerDefinition trigger : triggers.values()) {
-          if (trigger.functionId() == drop.functionId()) {
-            throw needed("the function", "trigger " + trigger.name());
-          }
+        List<TriggerDefinition> callers = triggers.linked(Link.Kind.FUNCTION, drop.functionId());
+        if (!callers.isEmpty()) {
+          throw needed("the function", "trigger " + callers.getFirst().name());
         }
-        remove(functions, FunctionDefinition::id, drop.functionId(), "function");
+        functions = remove(functions, drop.functionId(), "function");
         forget(SecuredObject.Kind.FUNCTION, drop.functionId());
       }
       case CatalogChange.PutTrigger put -> {
         TriggerDefinition trigger = put.trigger();
-        if (views.values().stream().noneMatch(view -> view.id() == trigger.tableId())) {
+        if (views.get(trigger.tableId()) == null) {
           requireTable(trigger.tableId());
         }
-        triggers
-            .values()
-            .removeIf(old ->
-                old.relationId() == trigger.relationId() && old.name().equals(trigger.name()));
-        triggers.put(trigger.id(), trigger);
-      }
-      case CatalogChange.DropTrigger drop -> {
-        if (triggers.remove(drop.triggerId()) == null) {
-          throw missing("trigger", "with id " + drop.triggerId());
+        for (TriggerDefinition old : triggers.ofTable(trigger.tableId())) {
+          if (old.relationId() == trigger.relationId() && old.name().equals(trigger.name())) {
+            triggers = remove(triggers, old.id(), "trigger");
+          }
         }
+        triggers = triggers.with(trigger);
       }
+      case CatalogChange.DropTrigger drop ->
+          triggers = remove(triggers, drop.triggerId(), "trigger");
       case CatalogChange.CreateGraph create -> createGraph(create.graph(), create.replace());
       case CatalogChange.DropGraph drop -> {
-        remove(graphs, PropertyGraphDefinition::id, drop.graphId(), "property graph");
+        stored = stored.withGraph(graphs.get(drop.graphId()), null);
+        graphs = remove(graphs, drop.graphId(), "property graph");
         forget(SecuredObject.Kind.GRAPH, drop.graphId());
       }
       case CatalogChange.PutRole put -> access = access.withRole(put.role());
@@ -191,8 +249,10 @@ final class CatalogEditor {
         requireTable(put.policy().tableId());
         rowPolicies = rowPolicies.with(put.policy());
       }
-      case CatalogChange.DropPolicy drop ->
-          rowPolicies = rowPolicies.without(drop.tableId(), drop.name());
+      case CatalogChange.DropPolicy drop -> {
+        rowPolicies = rowPolicies.without(drop.tableId(), drop.name());
+        touched.add(drop.tableId());
+      }
       case CatalogChange.PutTierPolicy put -> {
         requireTable(put.policy().tableId());
         removeTierPolicy(put.policy().tableId(), put.policy().name());
@@ -216,15 +276,13 @@ final class CatalogEditor {
         tiers.add(alter.tier());
       }
       case CatalogChange.DropTier drop -> dropTier(drop.name());
-      case CatalogChange.PutComment put -> {
-        comments.removeIf(put.comment()::hasObjectOf);
-        comments.add(put.comment());
-      }
+      case CatalogChange.PutComment put -> put(put.comment());
       case CatalogChange.CreateCollation create -> {
         requireSchema(create.collation().name());
-        if (collations.putIfAbsent(create.collation().name(), create.collation()) != null) {
+        if (collations.containsKey(create.collation().name())) {
           throw taken(SqlState.DUPLICATE_OBJECT, "collation", create.collation().name());
         }
+        collations = collations.with(create.collation().name(), create.collation());
       }
       case CatalogChange.DropCollation drop -> dropCollation(drop.name());
       case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
@@ -239,14 +297,13 @@ final class CatalogEditor {
 
   private void putFunction(FunctionDefinition function) {
     requireSchema(function.name());
-    for (FunctionDefinition other : functions.values()) {
-      if (other.id() != function.id()
-          && other.name().equals(function.name())
-          && inputTypes(other).equals(inputTypes(function))) {
+    for (FunctionDefinition other : Overload.named(functions, function.name())) {
+      if (other.id() != function.id() && inputTypes(other).equals(inputTypes(function))) {
+
         throw taken(SqlState.DUPLICATE_FUNCTION, "function", function.name());
       }
     }
-    functions.put(function.id(), function);
+    put(function);
   }
 
   private static List<String> inputTypes(FunctionDefinition function) {
@@ -254,16 +311,17 @@ final class CatalogEditor {
   }
 
   private void dropCollation(QualifiedName name) {
-    Collation collation = collations.remove(name);
+    Collation collation = collations.get(name);
     if (collation == null) {
       throw missing("collation", name);
     }
-    for (TableDefinition table : tables.values()) {
+    collations = collations.without(name);
+    for (TableDefinition table : tables.linked(Link.Kind.HAS_COLLATION, 0)) {
       if (table.columns().stream().anyMatch(column -> collation.isUsedBy(column.type()))) {
         throw needed("collation " + name, "table " + table.name());
       }
     }
-    for (TypeDefinition type : types.values()) {
+    for (TypeDefinition type : types.linked(Link.Kind.HAS_COLLATION, 0)) {
       if (collation.isUsedBy(type.type())) {
         throw needed("collation " + name, "type " + type.name());
       }
@@ -285,15 +343,21 @@ final class CatalogEditor {
     return tierPolicies.removeIf(old -> old.tableId() == tableId && old.name().equals(name));
   }
 
+  private void dropTriggers(long tableId) {
+    triggers.ofTable(tableId).forEach(each -> triggers = remove(triggers, each.id(), "trigger"));
+  }
+
   private void forget(SecuredObject.Kind kind, long id) {
+    touched.add(id);
     access = access.without(SecuredObject.of(kind, id));
   }
 
   /** What replaces an object keeps its owner, its privileges, its comments and its triggers. */
   private void inherit(SecuredObject.Kind kind, long from, long to) {
-    triggers.replaceAll((_, each) -> each.tableId() == from ? each.moved(to, 0) : each);
+    triggers.ofTable(from).forEach(each -> triggers = triggers.with(each.moved(to, 0)));
     access = access.moved(SecuredObject.of(kind, from), SecuredObject.of(kind, to));
-    comments.replaceAll(each -> each.ownerId() == from ? each.movedTo(to, each.name()) : each);
+    Comment.of(comments, from).forEach(each -> put(each.movedTo(to, each.name())));
+    touched.add(from);
   }
 
   private static DatabaseException taken(SqlState state, String kind, Object name) {
@@ -311,7 +375,7 @@ final class CatalogEditor {
   }
 
   private void requireSchema(QualifiedName name) {
-    if (!schemas.contains(name.schema())) {
+    if (!schemas.containsKey(name.schema())) {
       throw new DatabaseException(
           SqlState.INVALID_SCHEMA_NAME, "schema " + name.schema() + " does not exist");
     }
@@ -319,33 +383,26 @@ final class CatalogEditor {
 
   private void requireFreeRelation(QualifiedName name) {
     requireSchema(name);
-    if (tables.containsKey(name)
-        || views.containsKey(name)
-        || graphs.containsKey(name)
-        || sequences.containsKey(name)) {
+    if (tables.byName().containsKey(name)
+        || views.byName().containsKey(name)
+        || graphs.byName().containsKey(name)
+        || sequences.byName().containsKey(name)) {
       throw taken(SqlState.DUPLICATE_TABLE, "relation", name);
     }
   }
 
   private void requireFreeIndex(QualifiedName name) {
-    if (indexes.containsKey(name)
-        || vectorIndexes.containsKey(name)
-        || textIndexes.containsKey(name)) {
+    if (indexes.byName().containsKey(name)
+        || vectorIndexes.byName().containsKey(name)
+        || textIndexes.byName().containsKey(name)) {
       throw taken(SqlState.DUPLICATE_TABLE, "index", name);
     }
   }
 
-  private @Nullable TableDefinition tableById(long id) {
-    for (TableDefinition table : tables.values()) {
-      if (table.id() == id) {
-        return table;
-      }
-    }
-    return null;
-  }
-
+  /** The table that a change is about. */
   private TableDefinition requireTable(long id) {
-    TableDefinition table = tableById(id);
+    touched.add(id);
+    TableDefinition table = tables.get(id);
     if (table == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_TABLE, "the table with id " + id + " does not exist");
@@ -427,10 +484,14 @@ final class CatalogEditor {
       }
     }
     ShardedTables.alter(this, before, table);
-    tables.remove(before.name());
-    tables.replaceAll((name, other) -> positions.moved(other));
-    graphs.replaceAll((name, graph) -> positions.moved(graph));
-    tables.put(table.name(), TypeUses.current(table, types.values()));
+    for (TableDefinition child : tables.linked(Link.Kind.FOREIGN_KEY, table.id())) {
+      TableDefinition moved = positions.moved(child);
+      if (child.id() != table.id() && !moved.equals(child)) {
+        put(moved);
+      }
+    }
+    graphs.ofTable(table.id()).forEach(graph -> put(positions.moved(graph)));
+    put(table);
   }
 
   private static DatabaseException neededColumn(TableDefinition table, int ordinal, String by) {
@@ -444,32 +505,27 @@ final class CatalogEditor {
       throw taken(SqlState.DUPLICATE_OBJECT, "type", type.name());
     }
     requireSchema(type.name());
-    types.values().removeIf(old -> old.id() == type.id());
-    types.put(type.name(), type);
+    types = types.with(type);
     if (!type.isDomain()) {
-      types.replaceAll((name, user) -> user.with(type.type()));
-      tables.replaceAll((name, table) -> TypeUses.current(table, types.values()));
+      types
+          .linked(Link.Kind.TYPE, type.id())
+          .forEach(user -> types = types.with(user.with(type.type())));
+      tables.linked(Link.Kind.TYPE, type.id()).forEach(this::put);
     }
   }
 
   /** Ordinals of a table that indexes are built on: they must go on to mean the same columns. */
   private Set<Integer> indexedOrdinals(long tableId) {
     Set<Integer> ordinals = new HashSet<>();
-    for (IndexDefinition index : indexes.values()) {
-      if (index.tableId() == tableId) {
-        ordinals.addAll(index.allColumns());
-      }
+    for (IndexDefinition index : indexes.ofTable(tableId)) {
+      ordinals.addAll(index.allColumns());
     }
-    for (VectorIndexDefinition index : vectorIndexes.values()) {
-      if (index.tableId() == tableId) {
-        ordinals.add(index.column());
-        ordinals.addAll(index.includedColumns());
-      }
+    for (VectorIndexDefinition index : vectorIndexes.ofTable(tableId)) {
+      ordinals.add(index.column());
+      ordinals.addAll(index.includedColumns());
     }
-    for (TextIndexDefinition index : textIndexes.values()) {
-      if (index.tableId() == tableId) {
-        ordinals.addAll(index.columns());
-      }
+    for (TextIndexDefinition index : textIndexes.ofTable(tableId)) {
+      ordinals.addAll(index.columns());
     }
     return ordinals;
   }
@@ -477,14 +533,14 @@ final class CatalogEditor {
   /** Ordinals of a table that foreign keys of others and graphs hold. */
   private Set<Integer> referencedOrdinals(long tableId) {
     Set<Integer> ordinals = new HashSet<>();
-    for (TableDefinition other : tables.values()) {
+    for (TableDefinition other : tables.linked(Link.Kind.FOREIGN_KEY, tableId)) {
       for (ForeignKeyDefinition key : other.foreignKeys()) {
         if (other.id() != tableId && key.referencedTableId() == tableId) {
           ordinals.addAll(key.referencedColumns());
         }
       }
     }
-    for (PropertyGraphDefinition graph : graphs.values()) {
+    for (PropertyGraphDefinition graph : graphs.ofTable(tableId)) {
       ColumnPositions.addGraphOrdinals(graph, tableId, ordinals);
     }
     return ordinals;
@@ -492,32 +548,23 @@ final class CatalogEditor {
 
   private void dropTable(long id) {
     TableDefinition table = requireTable(id);
-    for (TableDefinition other : tables.values()) {
-      if (other.id() != id
-          && other.foreignKeys().stream().anyMatch(key -> key.referencedTableId() == id)) {
+    for (TableDefinition other : tables.linked(Link.Kind.FOREIGN_KEY, id)) {
+      if (other.id() != id) {
         throw needed("table " + table.name(), "a foreign key of table " + other.name());
       }
     }
-    for (PropertyGraphDefinition graph : graphs.values()) {
-      if (graph.vertexTables().stream().anyMatch(vertex -> vertex.tableId() == id)
-          || graph.edgeTables().stream().anyMatch(edge -> edge.tableId() == id)) {
-        throw needed("table " + table.name(), "property graph " + graph.name());
-      }
+    if (!graphs.ofTable(id).isEmpty()) {
+      throw needed(
+          "table " + table.name(), "property graph " + graphs.ofTable(id).getFirst().name());
     }
-    tables.remove(table.name());
-    indexes.values().removeIf(index -> index.tableId() == id);
-    vectorIndexes.values().removeIf(index -> index.tableId() == id);
-    textIndexes.values().removeIf(index -> index.tableId() == id);
-    sequences
-        .values()
-        .removeIf(sequence -> {
-          boolean owned = sequence.ownerTableId() == id;
-          if (owned) {
-            forget(SecuredObject.Kind.SEQUENCE, sequence.id());
-          }
-          return owned;
-        });
-    triggers.values().removeIf(trigger -> trigger.tableId() == id);
+    tables = tables.without(table);
+    stored = stored.withTable(id, table, null);
+    indexes = indexes.withoutTable(id);
+    vectorIndexes = vectorIndexes.withoutTable(id);
+    textIndexes = textIndexes.withoutTable(id);
+    sequences.ofTable(id).forEach(sequence -> forget(SecuredObject.Kind.SEQUENCE, sequence.id()));
+    sequences = sequences.withoutTable(id);
+    dropTriggers(id);
     tierPolicies.removeIf(policy -> policy.tableId() == id);
     forget(SecuredObject.Kind.TABLE, id);
     rowPolicies = rowPolicies.without(id);
@@ -525,47 +572,44 @@ final class CatalogEditor {
   }
 
   private void dropSchema(String name) {
-    if (!schemas.contains(name)) {
+    if (!schemas.containsKey(name)) {
       throw missing("schema", name);
     }
     if (name.equals(Catalog.DEFAULT_SCHEMA)) {
       throw needed("schema " + name, "every database");
     }
-    for (SortedMap<QualifiedName, ?> objects :
-        List.of(
-            tables,
-            views,
-            sequences,
-            types,
-            graphs,
-            indexes,
-            vectorIndexes,
-            textIndexes,
-            collations)) {
-      for (QualifiedName object : objects.keySet()) {
-        if (object.schema().equals(name)) {
-          throw needed("schema " + name, object.toString());
-        }
-      }
+    List<QualifiedName> members = new ArrayList<>();
+    for (ObjectIndex<QualifiedName, ?> objects :
+        List.of(tables, views, sequences, types, graphs, indexes, vectorIndexes, textIndexes)) {
+      members.addAll(Catalog.inSchema(objects.byName(), name).keySet());
     }
-    for (FunctionDefinition function : functions.values()) {
-      if (function.name().schema().equals(name)) {
-        throw needed("schema " + name, function.name().toString());
-      }
+    members.addAll(Catalog.inSchema(collations, name).keySet());
+    Overload.inSchema(functions, name).forEach(function -> members.add(function.name()));
+    if (!members.isEmpty()) {
+      throw needed("schema " + name, members.getFirst().toString());
     }
-    schemas.remove(name);
+    schemas = schemas.without(name);
+    commentsToCheck.add(new Comment.Key(0, name, Comment.Kind.SCHEMA));
     access = access.without(SecuredObject.schema(name));
   }
 
   private void dropIndex(long id) {
-    if (!vectorIndexes.values().removeIf(index -> index.id() == id)
-        && !textIndexes.values().removeIf(index -> index.id() == id)) {
-      remove(indexes, IndexDefinition::id, id, "index");
+    if (indexes.get(id) instanceof IndexDefinition index) {
+      indexes = indexes.without(index);
+      touched.add(index.tableId());
+    } else if (vectorIndexes.get(id) instanceof VectorIndexDefinition index) {
+      vectorIndexes = vectorIndexes.without(index);
+      touched.add(index.tableId());
+    } else if (textIndexes.get(id) instanceof TextIndexDefinition index) {
+      textIndexes = textIndexes.without(index);
+      touched.add(index.tableId());
+    } else {
+      throw missing("index", "with id " + id);
     }
   }
 
   private void createGraph(PropertyGraphDefinition graph, boolean replace) {
-    if (!replace || !graphs.containsKey(graph.name())) {
+    if (!replace || !graphs.byName().containsKey(graph.name())) {
       requireFreeRelation(graph.name());
     }
     graph.vertexTables().forEach(t -> requireColumns(t.tableId(), t.keyColumns()));
@@ -576,16 +620,20 @@ final class CatalogEditor {
           requireColumns(t.tableId(), t.sourceColumns());
           requireColumns(t.tableId(), t.destinationColumns());
         });
-    PropertyGraphDefinition replaced = graphs.put(graph.name(), graph);
+    PropertyGraphDefinition replaced = graphs.get(graph.name());
+    put(graph);
     if (replaced != null) {
       inherit(SecuredObject.Kind.GRAPH, replaced.id(), graph.id());
     }
   }
 
-  private static <T> void remove(
-      SortedMap<?, T> map, Function<T, Long> id, long wanted, String kind) {
-    if (!map.values().removeIf(object -> id.apply(object) == wanted)) {
-      throw missing(kind, "with id " + wanted);
+  private <K extends Comparable<K>, T> ObjectIndex<K, T> remove(
+      ObjectIndex<K, T> objects, long id, String kind) {
+    T object = objects.get(id);
+    if (object == null) {
+      throw missing(kind, "with id " + id);
     }
+    touched.add(id);
+    return objects.without(object);
   }
 }

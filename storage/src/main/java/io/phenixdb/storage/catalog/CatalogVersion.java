@@ -2,234 +2,163 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
-import java.util.ArrayList;
+import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.collection.PersistentMap;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalog as immutable sorted maps; a change makes a new version with {@link CatalogEditor} and
- * shares what it does not touch. Lookups by name are logarithmic. Thread-safe.
+ * The catalog as persistent sorted maps; a change makes a new version with {@link CatalogEditor}
+ * and shares what it does not touch. Lookups and changes are logarithmic. Thread-safe.
  */
 public final class CatalogVersion implements Catalog {
   private final long version;
-  final SortedSet<String> schemas;
-  final SortedMap<QualifiedName, TableDefinition> tables;
-  final SortedMap<Long, TableDefinition> tablesById;
-
-  /** A direct-mapped cache of {@link #tablesById}. Races are harmless: tables are immutable. */
-  private final @Nullable TableDefinition[] recentTables = new TableDefinition[64];
-
-  final SortedMap<QualifiedName, ViewDefinition> views;
-  final SortedMap<QualifiedName, SequenceDefinition> sequences;
-  final SortedMap<QualifiedName, TypeDefinition> types;
-  final SortedMap<QualifiedName, PropertyGraphDefinition> graphs;
-  final SortedMap<QualifiedName, IndexDefinition> indexes;
-  final SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes;
-  final SortedMap<QualifiedName, TextIndexDefinition> textIndexes;
-  final SortedMap<Long, FunctionDefinition> functions;
-  private final List<FunctionDefinition> functionsByName;
-  private final Map<QualifiedName, List<FunctionDefinition>> overloads;
-  final SortedMap<Long, TriggerDefinition> triggers;
+  final PersistentMap<String, String> schemas;
+  final ObjectIndex<QualifiedName, TableDefinition> tables;
+  final ObjectIndex<QualifiedName, ViewDefinition> views;
+  final ObjectIndex<QualifiedName, SequenceDefinition> sequences;
+  final ObjectIndex<QualifiedName, TypeDefinition> types;
+  final ObjectIndex<QualifiedName, PropertyGraphDefinition> graphs;
+  final ObjectIndex<QualifiedName, IndexDefinition> indexes;
+  final ObjectIndex<QualifiedName, VectorIndexDefinition> vectorIndexes;
+  final ObjectIndex<QualifiedName, TextIndexDefinition> textIndexes;
+  final ObjectIndex<Overload, FunctionDefinition> functions;
+  final ObjectIndex<Long, TriggerDefinition> triggers;
+  final StoredTables stored;
   final List<TierPolicy> tierPolicies;
   final List<TierDefinition> tiers;
-  final List<Comment> comments;
+  final PersistentMap<Comment.Key, Comment> comments;
   final List<ForeignServer> servers;
-  final SortedMap<QualifiedName, Collation> collations;
+  final PersistentMap<QualifiedName, Collation> collations;
   final AccessControl access;
   final RowPolicies rowPolicies;
   final Sharding sharding;
 
-  /** Tables whose rows are vertices that edges with learned probabilities lead to or from. */
-  private final Set<Long> learnedFrom;
+  /** A direct-mapped cache of {@link #stored}. Races are harmless: tables are immutable. */
+  private final @Nullable TableDefinition[] recentTables = new TableDefinition[64];
 
-  /** How tables keep their history, by the ids of their history tables. */
-  private final Map<Long, SystemVersioning> histories;
+  /**
+   * The continuous aggregates that follow a table, by its id. Computed on first use, and immutable.
+   */
+  private @Nullable Map<Long, List<StaleTable.Follower>> followers;
 
-  /** The continuous aggregates that follow a table, by its id. */
-  private final Map<Long, List<StaleTable.Follower>> followers;
-
-  /** The tables whose foreign keys refer to a table, by its id. */
-  private final Map<Long, List<TableDefinition>> children = new HashMap<>();
-
-  /** The indexes that stand for constraints, by the id of their table. */
-  private final Map<Long, List<IndexDefinition>> constraintIndexes;
-
-  private final boolean defersForeignKeys;
-  private final boolean hasLinguisticColumns;
-  private final boolean hasVectorExpressions;
+  /** Computed on first use. */
+  private @Nullable Boolean hasVectorExpressions;
 
   CatalogVersion(long version, CatalogEditor from) {
     this.version = version;
-    this.schemas = Collections.unmodifiableSortedSet(from.schemas);
-    this.tables = Collections.unmodifiableSortedMap(from.tables);
-    this.views = Collections.unmodifiableSortedMap(from.views);
-    this.sequences = Collections.unmodifiableSortedMap(from.sequences);
-    this.types = Collections.unmodifiableSortedMap(from.types);
-    this.graphs = Collections.unmodifiableSortedMap(from.graphs);
-    this.indexes = Collections.unmodifiableSortedMap(from.indexes);
-    this.vectorIndexes = Collections.unmodifiableSortedMap(from.vectorIndexes);
-    this.textIndexes = Collections.unmodifiableSortedMap(from.textIndexes);
-    this.functions = Collections.unmodifiableSortedMap(from.functions);
-    this.functionsByName =
-        functions.values().stream().sorted(Comparator.comparing(FunctionDefinition::name)).toList();
-    this.overloads =
-        functionsByName.stream()
-            .collect(
-                Collectors.groupingBy(FunctionDefinition::name, Collectors.toUnmodifiableList()));
-    this.triggers = Collections.unmodifiableSortedMap(from.triggers);
-    this.tierPolicies = List.copyOf(from.tierPolicies);
-    this.tiers = List.copyOf(from.tiers);
-    this.servers = List.copyOf(from.servers);
+    this.schemas = from.schemas;
+    this.tables = from.tables;
+    this.views = from.views;
+    this.sequences = from.sequences;
+    this.types = from.types;
+    this.graphs = from.graphs;
+    this.indexes = from.indexes;
+    this.vectorIndexes = from.vectorIndexes;
+    this.textIndexes = from.textIndexes;
+    this.functions = from.functions;
+    this.triggers = from.triggers;
+    this.stored = from.stored;
+    this.collations = from.collations;
     this.access = from.access;
     this.rowPolicies = from.rowPolicies;
     this.sharding = from.sharding;
-    SortedMap<Long, TableDefinition> byId = new TreeMap<>();
-    Map<Long, SystemVersioning> kept = new HashMap<>();
-    for (TableDefinition table : from.tables.values()) {
-      byId.put(table.id(), table);
-      TableDefinition history = HistoryTable.of(table);
-      if (history != null) {
-        byId.put(history.id(), history);
-        kept.put(history.id(), table.versioning());
-      }
-      TableDefinition stale = StaleTable.of(table);
-      if (stale != null) {
-        byId.put(stale.id(), stale);
+    this.tierPolicies = List.copyOf(from.tierPolicies);
+    this.tiers = List.copyOf(from.tiers);
+    this.servers = List.copyOf(from.servers);
+    PersistentMap<Comment.Key, Comment> kept = from.comments;
+    for (Comment.Key key : from.commentsToCheck) {
+      if (kept.get(key) instanceof Comment comment && !comment.exists(this)) {
+        kept = kept.without(key);
       }
     }
-    Set<Long> learned = new HashSet<>();
-    for (PropertyGraphDefinition graph : from.graphs.values()) {
-      for (PropertyGraphDefinition.EdgeTable edges : graph.edgeTables()) {
-        if (edges.isLearned()) {
-          byId.put(edges.learnedTableId(), LearnedTable.of(graph, edges));
-          learned.add(graph.vertexTables().get(edges.sourceVertexTable()).tableId());
-          learned.add(graph.vertexTables().get(edges.destinationVertexTable()).tableId());
-        }
-      }
-    }
-    this.tablesById = byId;
-    this.learnedFrom = Set.copyOf(learned);
-    this.histories = Map.copyOf(kept);
-    this.followers = StaleTable.followers(from.tables.values(), sharding);
-    boolean defers = false;
-    for (TableDefinition table : from.tables.values()) {
-      Set<Long> parents = new HashSet<>();
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        defers |= key.deferred();
-        if (parents.add(key.referencedTableId())) {
-          children.computeIfAbsent(key.referencedTableId(), id -> new ArrayList<>()).add(table);
-        }
-      }
-    }
-    children.replaceAll((id, referring) -> List.copyOf(referring));
-    this.defersForeignKeys = defers;
-    this.constraintIndexes =
-        indexes.values().stream()
-            .filter(index -> index.constraint() != null)
-            .collect(
-                Collectors.groupingBy(IndexDefinition::tableId, Collectors.toUnmodifiableList()));
-    this.collations = Collections.unmodifiableSortedMap(from.collations);
-    this.hasLinguisticColumns =
-        tables.values().stream().anyMatch(TableDefinition::hasLinguisticColumns);
-    this.hasVectorExpressions =
-        vectorIndexes.values().stream()
-            .anyMatch(index ->
-                byId.get(index.tableId()) instanceof TableDefinition table
-                    && table.columns().get(index.column()).isHidden());
-    this.comments = Comment.ofExisting(from.comments, this);
+    this.comments = kept;
   }
 
   /** The catalog of a new database: the default schema alone. */
   public static CatalogVersion empty() {
     CatalogEditor editor = new CatalogEditor();
-    editor.schemas.add(DEFAULT_SCHEMA);
+    editor.apply(new CatalogChange.CreateSchema(DEFAULT_SCHEMA));
     return new CatalogVersion(0, editor);
   }
 
   /** The catalog that {@link #contents} described. */
   public static CatalogVersion of(CatalogContents contents) {
     CatalogEditor editor = new CatalogEditor();
-    editor.schemas.addAll(contents.schemas());
-    contents
-        .tables()
-        .forEach(
-            table -> editor.tables.put(table.name(), TypeUses.current(table, contents.types())));
-    contents.views().forEach(view -> editor.views.put(view.name(), view));
-    contents.sequences().forEach(sequence -> editor.sequences.put(sequence.name(), sequence));
-    contents.types().forEach(type -> editor.types.put(type.name(), type));
-    contents.graphs().forEach(graph -> editor.graphs.put(graph.name(), graph));
-    contents.indexes().forEach(index -> editor.indexes.put(index.name(), index));
-    contents.vectorIndexes().forEach(index -> editor.vectorIndexes.put(index.name(), index));
-    contents.textIndexes().forEach(index -> editor.textIndexes.put(index.name(), index));
-    contents.functions().forEach(function -> editor.functions.put(function.id(), function));
-    contents.triggers().forEach(trigger -> editor.triggers.put(trigger.id(), trigger));
-    editor.tierPolicies.addAll(contents.tierPolicies());
-    editor.tiers.addAll(contents.tiers());
-    editor.servers.addAll(contents.servers());
-    editor.comments.addAll(contents.comments());
-    contents.collations().forEach(collation -> editor.collations.put(collation.name(), collation));
     editor.access =
-        new AccessControl(
+        AccessControl.of(
             contents.roles(),
             contents.grants(),
             contents.owners(),
             contents.tokens(),
-            contents.defaultSchemaRestricted());
-    editor.rowPolicies = new RowPolicies(contents.rowSecurity(), contents.policies());
+            contents.restricted());
+    contents.schemas().forEach(name -> editor.schemas = editor.schemas.with(name, name));
+    editor.views = editor.views.withAll(contents.views());
+    editor.sequences = editor.sequences.withAll(contents.sequences());
+    editor.types = editor.types.withAll(contents.types());
+    editor.indexes = editor.indexes.withAll(contents.indexes());
+    editor.vectorIndexes = editor.vectorIndexes.withAll(contents.vectorIndexes());
+    editor.textIndexes = editor.textIndexes.withAll(contents.textIndexes());
+    editor.triggers = editor.triggers.withAll(contents.triggers());
+    contents.tables().forEach(editor::put);
+    contents.graphs().forEach(editor::put);
+    contents.functions().forEach(editor::put);
+    contents.comments().forEach(editor::put);
+    editor.tierPolicies.addAll(contents.tierPolicies());
+    editor.tiers.addAll(contents.tiers());
+    editor.servers.addAll(contents.servers());
+    contents
+        .collations()
+        .forEach(each -> editor.collations = editor.collations.with(each.name(), each));
+    editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
     return new CatalogVersion(contents.version(), editor);
   }
 
-  /** The tables that have a foreign key to a table, in the order of their names. */
-  public List<TableDefinition> childrenOf(long tableId) {
-    return children.isEmpty() ? List.of() : children.getOrDefault(tableId, List.of());
-  }
-
   /** Whether any foreign key is checked at the end of a transaction. */
   public boolean defersForeignKeys() {
-    return defersForeignKeys;
+    return tables.has(Link.Kind.HAS_DEFERRED_KEY);
   }
 
   /** Everything in this version. */
   public CatalogContents contents() {
     return new CatalogContents(
         version,
-        List.copyOf(schemas),
-        List.copyOf(tables.values()),
-        List.copyOf(views.values()),
-        List.copyOf(sequences.values()),
-        List.copyOf(graphs.values()),
-        List.copyOf(indexes.values()),
-        List.copyOf(vectorIndexes.values()),
-        List.copyOf(textIndexes.values()),
+        schemas.valueList(),
+        tables.values(),
+        views.values(),
+        sequences.values(),
+        graphs.values(),
+        indexes.values(),
+        vectorIndexes.values(),
+        textIndexes.values(),
         access.roles(),
         access.grants(),
         access.owners(),
         rowPolicies.tables(),
         rowPolicies.policies(),
-        List.copyOf(types.values()),
-        functionsByName,
-        List.copyOf(triggers.values()),
+        types.values(),
+        functions.values(),
+        triggers.values(),
         tierPolicies,
         tiers,
-        comments,
-        List.copyOf(collations.values()),
+        comments(),
+        collations.valueList(),
         servers,
         access.tokens(),
         sharding.hasShards() ? sharding : null,
-        access.defaultSchemaRestricted());
+        access.restricted().stream()
+            .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
+            .toList());
   }
 
   /**
@@ -254,8 +183,8 @@ public final class CatalogVersion implements Catalog {
   }
 
   @Override
-  public SortedSet<String> schemas() {
-    return schemas;
+  public Set<String> schemas() {
+    return schemas.keySet();
   }
 
   @Override
@@ -268,7 +197,7 @@ public final class CatalogVersion implements Catalog {
     int slot = (int) id & (recentTables.length - 1);
     TableDefinition table = recentTables[slot];
     if (table == null || table.id() != id) {
-      table = tablesById.get(id);
+      table = stored.byId().get(id);
       recentTables[slot] = table;
     }
     return table;
@@ -286,12 +215,7 @@ public final class CatalogVersion implements Catalog {
 
   @Override
   public @Nullable SequenceDefinition sequence(long id) {
-    for (SequenceDefinition sequence : sequences.values()) {
-      if (sequence.id() == id) {
-        return sequence;
-      }
-    }
-    return null;
+    return sequences.get(id);
   }
 
   @Override
@@ -321,29 +245,17 @@ public final class CatalogVersion implements Catalog {
 
   @Override
   public Collection<IndexDefinition> indexesOf(long tableId) {
-    List<IndexDefinition> found = new ArrayList<>();
-    for (IndexDefinition index : indexes.values()) {
-      if (index.tableId() == tableId) {
-        found.add(index);
-      }
-    }
-    return found;
+    return indexes.ofTable(tableId);
   }
 
   @Override
   public Collection<VectorIndexDefinition> vectorIndexesOf(long tableId) {
-    List<VectorIndexDefinition> found = new ArrayList<>();
-    for (VectorIndexDefinition index : vectorIndexes.values()) {
-      if (index.tableId() == tableId) {
-        found.add(index);
-      }
-    }
-    return found;
+    return vectorIndexes.ofTable(tableId);
   }
 
   @Override
   public Collection<TextIndexDefinition> textIndexesOf(long tableId) {
-    return textIndexes.values().stream().filter(index -> index.tableId() == tableId).toList();
+    return textIndexes.ofTable(tableId);
   }
 
   /**
@@ -351,96 +263,139 @@ public final class CatalogVersion implements Catalog {
    * HistoryTable} and {@link StaleTable}.
    */
   public Collection<TableDefinition> storedTables() {
-    return Collections.unmodifiableCollection(tablesById.values());
+    return stored.byId().values();
+  }
+
+  /**
+   * The ids of the stored tables that were created, dropped or altered since another version, or
+   * whose ordered indexes were.
+   */
+  public SortedSet<Long> tablesChangedSince(CatalogVersion earlier) {
+    SortedSet<Long> ids = new TreeSet<>();
+    stored.byId().changesSince(earlier.stored.byId()).forEach(change -> ids.add(change.key()));
+    for (var change : indexes.changesSince(earlier.indexes)) {
+      Stream.of(change.before(), change.after())
+          .filter(Objects::nonNull)
+          .forEach(index -> ids.add(index.tableId()));
+    }
+    return ids;
+  }
+
+  /** The ids of the sequences that were created, dropped or altered since another version. */
+  public List<Long> sequencesChangedSince(CatalogVersion earlier) {
+    return sequences.changesSince(earlier.sequences).stream()
+        .map(PersistentMap.Change::key)
+        .toList();
+  }
+
+  /** The highest id of an object, not counting columns and unlisted tables. */
+  public long maxObjectId() {
+    return Stream.of(
+            Stream.of(
+                    tables,
+                    views,
+                    sequences,
+                    types,
+                    graphs,
+                    indexes,
+                    vectorIndexes,
+                    textIndexes,
+                    functions,
+                    triggers)
+                .map(ObjectIndex::maxId),
+            tiers.stream().map(TierDefinition::id),
+            servers.stream().map(ForeignServer::id),
+            servers.stream()
+                .flatMap(server -> server.mappings().stream())
+                .map(ForeignServer.UserMapping::id))
+        .flatMap(ids -> ids)
+        .reduce(0L, Math::max);
   }
 
   /** How the table keeps its history whose history table has an id; null for other tables. */
   public @Nullable SystemVersioning versioningOfHistory(long tableId) {
-    return histories.isEmpty() ? null : histories.get(tableId);
+    return ownerOfHistory(tableId) instanceof TableDefinition owner ? owner.versioning() : null;
   }
 
   /** The table whose history table has an id; null for other tables. */
   public @Nullable TableDefinition ownerOfHistory(long tableId) {
-    SystemVersioning versioning = versioningOfHistory(tableId);
-    return versioning == null
-        ? null
-        : tables.values().stream()
-            .filter(table -> versioning.equals(table.versioning()))
-            .findAny()
-            .orElseThrow();
+    List<TableDefinition> owners = tables.linked(Link.Kind.HISTORY_TABLE, tableId);
+    return owners.isEmpty() ? null : owners.getFirst();
   }
 
   /** Whether an id is that of a {@link StaleTable}. */
   public boolean isStaleTable(long tableId) {
-    return !followers.isEmpty()
-        && followers.values().stream()
-            .flatMap(List::stream)
-            .anyMatch(follower -> follower.stale().id() == tableId);
+    return !tables.linked(Link.Kind.STALE_TABLE, tableId).isEmpty();
   }
 
   /** The continuous aggregates that follow a table. */
   public List<StaleTable.Follower> followersOf(long tableId) {
-    return followers.isEmpty() ? List.of() : followers.getOrDefault(tableId, List.of());
+    Map<Long, List<StaleTable.Follower>> all = followers;
+    if (all == null) {
+      all = StaleTable.followers(continuousAggregates(), sharding);
+      followers = all;
+    }
+    return all.isEmpty() ? List.of() : all.getOrDefault(tableId, List.of());
   }
 
   @Override
   public boolean isLearnedFrom(long tableId) {
-    return !learnedFrom.isEmpty() && learnedFrom.contains(tableId);
+    return !graphs.linked(Link.Kind.LEARNED_FROM, tableId).isEmpty();
   }
 
   /** Whether it is learned from what is read of any table. */
   public boolean learnsFromReads() {
-    return !learnedFrom.isEmpty();
+    return graphs.has(Link.Kind.LEARNED_FROM);
   }
 
   /** All ordered indexes. */
   public SortedMap<QualifiedName, IndexDefinition> indexes() {
-    return indexes;
+    return indexes.byName();
   }
 
   /** All vector indexes. */
   public SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes() {
-    return vectorIndexes;
+    return vectorIndexes.byName();
   }
 
   /** All full-text indexes. */
   public SortedMap<QualifiedName, TextIndexDefinition> textIndexes() {
-    return textIndexes;
+    return textIndexes.byName();
   }
 
   @Override
   public SortedMap<QualifiedName, TableDefinition> tables() {
-    return tables;
+    return tables.byName();
   }
 
   @Override
   public SortedMap<QualifiedName, ViewDefinition> views() {
-    return views;
+    return views.byName();
   }
 
   @Override
   public SortedMap<QualifiedName, SequenceDefinition> sequences() {
-    return sequences;
+    return sequences.byName();
   }
 
   @Override
   public SortedMap<QualifiedName, TypeDefinition> types() {
-    return types;
+    return types.byName();
   }
 
   @Override
   public SortedMap<QualifiedName, PropertyGraphDefinition> graphs() {
-    return graphs;
+    return graphs.byName();
   }
 
   @Override
   public List<FunctionDefinition> functions() {
-    return functionsByName;
+    return functions.values();
   }
 
   @Override
   public List<FunctionDefinition> overloads(QualifiedName name) {
-    return overloads.getOrDefault(name, List.of());
+    return Overload.named(functions, name);
   }
 
   @Override
@@ -482,7 +437,7 @@ public final class CatalogVersion implements Catalog {
 
   @Override
   public List<Comment> comments() {
-    return comments;
+    return comments.valueList();
   }
 
   @Override
@@ -492,24 +447,31 @@ public final class CatalogVersion implements Catalog {
 
   @Override
   public boolean hasLinguisticColumns() {
-    return hasLinguisticColumns;
+    return tables.has(Link.Kind.HAS_LINGUISTIC_COLUMN);
   }
 
   /** Whether any index stands for a constraint. */
   public boolean hasConstraintIndexes() {
-    return !constraintIndexes.isEmpty();
+    return indexes.has(Link.Kind.CONSTRAINED_TABLE);
   }
 
   /** The indexes of a table that stand for constraints. */
   public List<IndexDefinition> constraintIndexesOf(long tableId) {
-    return constraintIndexes.isEmpty()
-        ? List.of()
-        : constraintIndexes.getOrDefault(tableId, List.of());
+    return indexes.linked(Link.Kind.CONSTRAINED_TABLE, tableId);
   }
 
   @Override
   public boolean hasVectorExpressions() {
-    return hasVectorExpressions;
+    Boolean known = hasVectorExpressions;
+    if (known == null) {
+      known =
+          vectorIndexes.values().stream()
+              .anyMatch(index ->
+                  table(index.tableId()) instanceof TableDefinition table
+                      && table.columns().get(index.column()).isHidden());
+      hasVectorExpressions = known;
+    }
+    return known;
   }
 
   @Override
@@ -520,5 +482,116 @@ public final class CatalogVersion implements Catalog {
   @Override
   public Sharding sharding() {
     return sharding;
+  }
+
+  @Override
+  public @Nullable TypeDefinition type(long id) {
+    return types.get(id);
+  }
+
+  @Override
+  public @Nullable ViewDefinition view(long id) {
+    return views.get(id);
+  }
+
+  @Override
+  public @Nullable PropertyGraphDefinition graph(long id) {
+    return graphs.get(id);
+  }
+
+  @Override
+  public @Nullable TriggerDefinition trigger(long id) {
+    return triggers.get(id);
+  }
+
+  @Override
+  public @Nullable IndexDefinition index(long id) {
+    return indexes.get(id);
+  }
+
+  @Override
+  public @Nullable TableDefinition tableOfIndex(long id) {
+    if (indexes.get(id) instanceof IndexDefinition index) {
+      return table(index.tableId());
+    }
+    if (vectorIndexes.get(id) instanceof VectorIndexDefinition index) {
+      return table(index.tableId());
+    }
+    return textIndexes.get(id) instanceof TextIndexDefinition index ? table(index.tableId()) : null;
+  }
+
+  @Override
+  public @Nullable TableDefinition partitioned(long viewId) {
+    return stored.ofPartitions().get(viewId) instanceof Long id ? table(id) : null;
+  }
+
+  @Override
+  public List<TriggerDefinition> triggersOf(long tableId) {
+    return triggers.ofTable(tableId).stream()
+        .sorted(Comparator.comparing(TriggerDefinition::name))
+        .toList();
+  }
+
+  @Override
+  public List<TableDefinition> childrenOf(long tableId) {
+    return tables.linked(Link.Kind.FOREIGN_KEY, tableId);
+  }
+
+  @Override
+  public List<TableDefinition> heirsOf(long tableId) {
+    return tables.linked(Link.Kind.PARENT, tableId);
+  }
+
+  @Override
+  public List<TableDefinition> tablesUsing(long typeId) {
+    return tables.linked(Link.Kind.TYPE, typeId);
+  }
+
+  @Override
+  public List<TypeDefinition> typesUsing(long typeId) {
+    return types.linked(Link.Kind.TYPE, typeId);
+  }
+
+  @Override
+  public List<TableDefinition> tablesWithExpressions() {
+    return tables.linked(Link.Kind.HAS_GENERATED_COLUMN, 0);
+  }
+
+  @Override
+  public List<TableDefinition> continuousAggregates() {
+    return tables.linked(Link.Kind.IS_CONTINUOUS, 0);
+  }
+
+  @Override
+  public List<SequenceDefinition> sequencesOf(long tableId) {
+    return sequences.ofTable(tableId);
+  }
+
+  @Override
+  public List<PropertyGraphDefinition> graphsOf(long tableId) {
+    return graphs.ofTable(tableId);
+  }
+
+  @Override
+  public List<FunctionDefinition> functionsIn(String schema) {
+    return Overload.inSchema(functions, schema);
+  }
+
+  @Override
+  public List<Comment> commentsOf(long id) {
+    return Comment.of(comments, id);
+  }
+
+  @Override
+  public Catalog withDraft(TableDefinition table) {
+    CatalogEditor editor = new CatalogEditor(this);
+    editor.stored = stored.withTable(table.id(), tables.get(table.id()), table);
+    editor.tables = tables.with(table);
+    return new CatalogVersion(-1, editor);
+  }
+
+  @Override
+  public List<TriggerDefinition> triggersCalling(long functionId) {
+    return triggers.linked(Link.Kind.FUNCTION, functionId);
   }
 }

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.catalog;
 
-import java.util.HashSet;
+import io.phenixdb.storage.collection.PersistentMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The text of COMMENT ON for an object whose definition has no place for one. It exists as long as
@@ -24,9 +24,19 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
     POLICY
   }
 
-  /** Whether it is about the same object as another one. */
-  public boolean hasObjectOf(Comment other) {
-    return kind == other.kind && ownerId == other.ownerId && name.equals(other.name);
+  /** The object of a comment. The comments of a table and its parts are adjacent. */
+  record Key(long ownerId, String name, Kind kind) implements Comparable<Key> {
+    private static final Comparator<Key> ORDER =
+        Comparator.comparingLong(Key::ownerId).thenComparing(Key::name).thenComparing(Key::kind);
+
+    @Override
+    public int compareTo(Key other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
+  Key key() {
+    return new Key(ownerId, name, kind);
   }
 
   /** The same text for another object of its kind. */
@@ -34,28 +44,25 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
     return new Comment(kind, otherOwnerId, otherName, text);
   }
 
-  /** The comments that have a text and whose objects exist. */
-  static List<Comment> ofExisting(List<Comment> comments, CatalogVersion catalog) {
-    if (comments.isEmpty()) {
-      return List.of();
-    }
-    Set<Long> ids = new HashSet<>(catalog.triggers.keySet());
-    catalog.views.values().forEach(view -> ids.add(view.id()));
-    catalog.sequences.values().forEach(sequence -> ids.add(sequence.id()));
-    return comments.stream()
-        .filter(comment -> !comment.text.isEmpty() && comment.exists(catalog, ids))
-        .toList();
+  /** The comments of an object and of its parts. */
+  static List<Comment> of(PersistentMap<Key, Comment> all, long ownerId) {
+    return List.copyOf(
+        all.subMap(new Key(ownerId, "", Kind.SCHEMA), new Key(ownerId + 1, "", Kind.SCHEMA))
+            .values());
   }
 
-  private boolean exists(CatalogVersion catalog, Set<Long> ids) {
+  /** Whether its object exists. */
+  boolean exists(Catalog catalog) {
     TableDefinition table = catalog.table(ownerId);
     return switch (kind) {
-      case SCHEMA -> catalog.schemas.contains(name);
-      case VIEW, VIEW_COLUMN, SEQUENCE, TRIGGER -> ids.contains(ownerId);
+      case SCHEMA -> catalog.hasSchema(name);
+      case VIEW, VIEW_COLUMN -> catalog.view(ownerId) != null;
+      case SEQUENCE -> catalog.sequence(ownerId) != null;
+      case TRIGGER -> catalog.trigger(ownerId) != null;
       case INDEX -> table != null && catalog.hasIndex(table, name);
       case CONSTRAINT -> table != null && catalog.hasConstraint(table, name);
       case POLICY ->
-          catalog.rowPolicies.of(ownerId).stream().anyMatch(policy -> policy.name().equals(name));
+          catalog.rowPolicies().of(ownerId).stream().anyMatch(policy -> policy.name().equals(name));
     };
   }
 }

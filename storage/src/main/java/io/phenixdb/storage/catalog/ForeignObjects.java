@@ -5,8 +5,7 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps the foreign servers and tables of a catalog consistent. The local storage of a foreign
@@ -30,11 +29,15 @@ final class ForeignObjects {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "the server with id " + serverId + " does not exist");
     }
+    catalog
+        .tables
+        .linked(Link.Kind.SERVER, serverId)
+        .forEach(table -> requireSupported(catalog, table));
     catalog.access = catalog.access.without(SecuredObject.of(SecuredObject.Kind.SERVER, serverId));
   }
 
-  /** Raises 2BP01 for a server or role that is missing, and 0A000 for what needs stored rows. */
-  static void requireConsistent(CatalogEditor catalog) {
+  /** Raises 2BP01 if the role of a user mapping is missing. */
+  static void requireMappedRoles(CatalogEditor catalog) {
     for (ForeignServer server : catalog.servers) {
       for (ForeignServer.UserMapping mapping : server.mappings()) {
         if (!mapping.role().equals(AccessControl.PUBLIC)
@@ -43,18 +46,18 @@ final class ForeignObjects {
         }
       }
     }
-    Set<Long> ids = new HashSet<>();
-    for (TableDefinition table : catalog.tables.values()) {
-      if (table.foreign() instanceof ForeignTable foreign) {
-        ids.add(table.id());
-        requirePlain(table);
-        if (catalog.servers.stream().noneMatch(server -> server.id() == foreign.serverId())) {
-          throw needed("the server", "foreign table " + table.name());
-        }
+  }
+
+  /**
+   * Raises 2BP01 if the server of a foreign table is missing, and 0A000 for what needs stored rows.
+   */
+  static void requireSupported(CatalogEditor catalog, TableDefinition table) {
+    if (table.foreign() instanceof ForeignTable foreign) {
+      requirePlain(table);
+      if (catalog.servers.stream().noneMatch(server -> server.id() == foreign.serverId())) {
+        throw needed("the server", "foreign table " + table.name());
       }
-    }
-    if (!ids.isEmpty()) {
-      requireUnused(catalog, ids);
+      requireUnused(catalog, table.id());
     }
   }
 
@@ -71,33 +74,18 @@ final class ForeignObjects {
         "have generated columns or indexes");
   }
 
-  private static void requireUnused(CatalogEditor catalog, Set<Long> ids) {
+  private static void requireUnused(CatalogEditor catalog, long id) {
     refuse(
-        catalog.indexes.values().stream().anyMatch(index -> ids.contains(index.tableId()))
-            || catalog.vectorIndexes.values().stream()
-                .anyMatch(index -> ids.contains(index.tableId()))
-            || catalog.textIndexes.values().stream()
-                .anyMatch(index -> ids.contains(index.tableId())),
+        Stream.of(catalog.indexes, catalog.vectorIndexes, catalog.textIndexes)
+            .anyMatch(indexes -> !indexes.ofTable(id).isEmpty()),
         "have indexes");
+    refuse(!catalog.triggers.ofTable(id).isEmpty(), "have triggers");
+    refuse(catalog.tierPolicies.stream().anyMatch(each -> each.tableId() == id), "have tiers");
+    refuse(!catalog.graphs.ofTable(id).isEmpty(), "be part of a property graph");
+    refuse(!catalog.tables.linked(Link.Kind.PARENT, id).isEmpty(), "be inherited");
     refuse(
-        catalog.triggers.values().stream().anyMatch(each -> ids.contains(each.tableId())),
-        "have triggers");
-    refuse(
-        catalog.tierPolicies.stream().anyMatch(each -> ids.contains(each.tableId())), "have tiers");
-    for (PropertyGraphDefinition graph : catalog.graphs.values()) {
-      refuse(
-          graph.vertexTables().stream().anyMatch(each -> ids.contains(each.tableId()))
-              || graph.edgeTables().stream().anyMatch(each -> ids.contains(each.tableId())),
-          "be part of a property graph");
-    }
-    for (TableDefinition table : catalog.tables.values()) {
-      refuse(Lineage.of(table).parentIds().stream().anyMatch(ids::contains), "be inherited");
-      refuse(
-          table.continuous() != null
-              && table.continuous().sources().stream()
-                  .anyMatch(each -> ids.contains(each.tableId())),
-          "be read by a continuous aggregate");
-    }
+        !catalog.tables.linked(Link.Kind.SOURCE, id).isEmpty(),
+        "be read by a continuous aggregate");
   }
 
   private static void refuse(boolean condition, String what) {

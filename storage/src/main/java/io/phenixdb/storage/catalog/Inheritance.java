@@ -4,12 +4,10 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** The inheritance between the tables of a catalog. Each question is linear in the tables. */
+/** The inheritance between the tables of a catalog. */
 public record Inheritance(Catalog catalog) {
 
   /** The tables that a table inherits directly. */
@@ -21,12 +19,7 @@ public record Inheritance(Catalog catalog) {
 
   /** The tables that inherit a table directly, the oldest first. */
   public List<TableDefinition> children(TableDefinition table) {
-    List<TableDefinition> children = new ArrayList<>();
-    for (TableDefinition other : catalog.tables().values()) {
-      if (other.lineage() != null && other.lineage().parentIds().contains(table.id())) {
-        children.add(other);
-      }
-    }
+    List<TableDefinition> children = new ArrayList<>(catalog.heirsOf(table.id()));
     children.sort(Comparator.comparingLong(TableDefinition::id));
     return children;
   }
@@ -61,38 +54,20 @@ public record Inheritance(Catalog catalog) {
   }
 
   /** Refuses (0A000) the features that do not work for the tables of an inheritance hierarchy. */
-  static void requireSupported(CatalogEditor catalog) {
-    Set<Long> members = new HashSet<>();
-    for (TableDefinition table : catalog.tables.values()) {
-      if (table.lineage() != null && !table.lineage().parentIds().isEmpty()) {
-        members.add(table.id());
-        members.addAll(table.lineage().parentIds());
-      }
-    }
-    if (members.isEmpty()) {
+  static void requireSupported(CatalogEditor catalog, TableDefinition table) {
+    long id = table.id();
+    if (Lineage.of(table).parentIds().isEmpty()
+        && catalog.tables.linked(Link.Kind.PARENT, id).isEmpty()) {
       return;
     }
-    for (TableDefinition table : catalog.tables.values()) {
-      boolean member = members.contains(table.id());
-      refuse(member && table.partitioning() != null, "have partitions");
-      refuse(
-          member && (table.versioning() != null || table.validTime() != null),
-          "have history or a period");
-      refuse(member && table.query() != null, "be a materialized view");
-      refuse(
-          member && catalog.rowPolicies.security(table.id()).enabled(), "have row level security");
-      refuse(
-          table.continuous() != null
-              && table.continuous().sources().stream()
-                  .anyMatch(source -> members.contains(source.tableId())),
-          "be read by a continuous aggregate");
-    }
-    for (PropertyGraphDefinition graph : catalog.graphs.values()) {
-      refuse(
-          graph.vertexTables().stream().anyMatch(each -> members.contains(each.tableId()))
-              || graph.edgeTables().stream().anyMatch(each -> members.contains(each.tableId())),
-          "be in a property graph");
-    }
+    refuse(table.partitioning() != null, "have partitions");
+    refuse(table.versioning() != null || table.validTime() != null, "have history or a period");
+    refuse(table.query() != null, "be a materialized view");
+    refuse(catalog.rowPolicies.security(id).enabled(), "have row level security");
+    refuse(
+        !catalog.tables.linked(Link.Kind.SOURCE, id).isEmpty(),
+        "be read by a continuous aggregate");
+    refuse(!catalog.graphs.ofTable(id).isEmpty(), "be in a property graph");
   }
 
   private static void refuse(boolean violated, String what) {

@@ -14,4 +14,14 @@ public record QualifiedName(String schema, String name) implements Comparable<Qu
   public String toString() {
     return schema + "." + name;
   }
+
+  /** The inclusive lower bound of the names in a schema. */
+  static QualifiedName firstIn(String schema) {
+    return new QualifiedName(schema, "");
+  }
+
+  /** The exclusive upper bound of the names in a schema. */
+  static QualifiedName firstAfter(String schema) {
+    return firstIn(schema + '\0');
+  }
 }

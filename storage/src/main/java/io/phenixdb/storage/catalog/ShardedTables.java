@@ -76,20 +76,9 @@ final class ShardedTables {
   }
 
   /** Raises 0A000 for what a distributed table cannot be part of. */
-  static void requireSupported(CatalogEditor catalog) {
-    Sharding sharding = catalog.sharding;
-    if (sharding.distributions().isEmpty()) {
-      return;
-    }
-    for (TableDefinition table : catalog.tables.values()) {
-      if (sharding.of(table.id()) instanceof Distribution distribution) {
-        requireSupported(table, distribution);
-      }
-    }
-  }
-
-  private static void requireSupported(TableDefinition table, Distribution distribution) {
+  static void requireSupported(CatalogEditor catalog, TableDefinition table) {
     if (table.versioning() instanceof SystemVersioning time
+        && catalog.sharding.of(table.id()) instanceof Distribution distribution
         && !Collections.disjoint(
             distribution.columnIds(), List.of(time.startColumnId(), time.endColumnId()))) {
       throw unsupported(

@@ -238,4 +238,13 @@ public record TableDefinition(
   public boolean isForeign() {
     return foreign != null;
   }
+
+  /** The highest id of its columns, its history table and its table of stale ranges. */
+  public long maxPartId() {
+    return Math.max(
+        columns.stream().mapToLong(ColumnDefinition::id).max().orElse(0),
+        Math.max(
+            versioning == null ? 0 : versioning.historyTableId(),
+            continuous == null ? 0 : continuous.staleTableId()));
+  }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /** Keeps columns in step with the types that users have defined. Stateless. */
 final class TypeUses {
@@ -15,7 +16,7 @@ final class TypeUses {
    * The table with its enumerations and composite types as they are now; 42704 when a type is not
    * there any more.
    */
-  static TableDefinition current(TableDefinition table, Collection<TypeDefinition> types) {
+  static TableDefinition current(TableDefinition table, Map<Long, TypeDefinition> types) {
     if (table.columns().stream()
         .allMatch(column -> column.domainId() == 0 && definedId(column.type()) == 0)) {
       return table;
@@ -45,11 +46,9 @@ final class TypeUses {
   }
 
   private static TypeDefinition find(
-      long id, Collection<TypeDefinition> types, ColumnDefinition column) {
-    for (TypeDefinition type : types) {
-      if (type.id() == id) {
-        return type;
-      }
+      long id, Map<Long, TypeDefinition> types, ColumnDefinition column) {
+    if (types.get(id) instanceof TypeDefinition type) {
+      return type;
     }
     throw new DatabaseException(
         SqlState.UNDEFINED_OBJECT, "the type of column " + column.name() + " does not exist");

@@ -121,7 +121,7 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (catalog.defaultSchemaRestricted()
+    if (!catalog.restricted().isEmpty()
         || foreignKeys(catalog)
             .anyMatch(key ->
                 key.childDisabled() || key.parentDisabled() || key.sortKeyColumns() != null)) {

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +46,9 @@ public final class DatabaseState {
   private final Map<Long, TableStore> tables = new ConcurrentHashMap<>();
   private final Map<Long, SequenceState> sequences = new ConcurrentHashMap<>();
 
-  /** Some of the tables, by the low bits of their ids. The array is replaced, never changed. */
-  private volatile @Nullable TableStore[] tablesBySlot = new TableStore[1];
+  /** Some of the tables, by the low bits of their ids. */
+  private volatile AtomicReferenceArray<@Nullable TableStore> tablesBySlot =
+      new AtomicReferenceArray<>(1);
 
   private final HotBudget hotBudget;
   private final KeySpill spill;
@@ -145,8 +147,8 @@ public final class DatabaseState {
 
   /** A table's committed rows, or null when no committed catalog has it. */
   public @Nullable TableStore table(long id) {
-    @Nullable TableStore[] known = tablesBySlot;
-    TableStore store = known[(int) id & (known.length - 1)];
+    AtomicReferenceArray<@Nullable TableStore> known = tablesBySlot;
+    TableStore store = known.get((int) id & (known.length() - 1));
     return store != null && store.tableId() == id ? store : tables.get(id);
   }
 
@@ -190,7 +192,13 @@ public final class DatabaseState {
       List<SequenceAdvance> ceilings,
       List<TableStore> stores) {
     namedCommits.startAfter(timestamp);
-    stores.forEach(store -> tables.put(store.tableId(), store));
+    for (TableStore store : stores) {
+      if (catalog.table(store.tableId()) == null) {
+        store.releaseMemory();
+      } else {
+        tables.put(store.tableId(), store);
+      }
+    }
     reconcile(CatalogVersion.empty(), catalog, timestamp, PreparedIndexes.NONE);
     ceilings.forEach(this::restoreSequence);
     published = new Published(timestamp, catalog);
@@ -339,49 +347,51 @@ public final class DatabaseState {
     return new TableStore(id, hotBudget, spill);
   }
 
-  /** Whether a table has another definition, or other indexes, than before. */
-  static boolean isChanged(TableDefinition table, CatalogVersion before, CatalogVersion after) {
-    return !table.equals(before.table(table.id()))
-        || !before.indexesOf(table.id()).equals(after.indexesOf(table.id()));
-  }
-
   private void reconcile(
       CatalogVersion before, CatalogVersion after, long timestamp, PreparedIndexes ready) {
-    nextObjectId = Math.max(nextObjectId, ObjectIds.next(after.contents()));
-    for (TableDefinition table : after.storedTables()) {
-      TableStore store = tables.computeIfAbsent(table.id(), this::newStore);
-      if (isChanged(table, before, after)) {
+    long maxId = after.maxObjectId();
+    for (long id : after.tablesChangedSince(before)) {
+      if (after.table(id) instanceof TableDefinition table) {
+        if (after.table(table.name()) != null) {
+          maxId = Math.max(maxId, table.maxPartId());
+        }
+        TableStore store = tables.computeIfAbsent(id, this::newStore);
         // As whoever logged the change did: rows of one chunk have the same columns.
         var unused = store.alignRowIds();
-        if (before.table(table.id()) instanceof TableDefinition old) {
+        if (before.table(id) instanceof TableDefinition old) {
           store.columns().altered(old, table, timestamp);
         }
-        List<StoredIndex> built = ready.ofTables().get(table.id());
-        store
-            .keys()
-            .adopt(built == null ? store.keys().needed(table, after.indexesOf(table.id())) : built);
-      }
-    }
-    for (TableStore store : List.copyOf(tables.values())) {
-      if (after.table(store.tableId()) == null) {
-        tables.remove(store.tableId());
+        List<StoredIndex> built = ready.ofTables().get(id);
+        store.keys().adopt(built == null ? store.keys().needed(table, after.indexesOf(id)) : built);
+      } else if (tables.remove(id) instanceof TableStore store) {
         store.releaseMemory();
       }
+      updateSlot(id);
     }
-    @Nullable TableStore[] slots = new TableStore[4 * Integer.highestOneBit(tables.size() + 1)];
-    tables.forEach((id, store) -> slots[id.intValue() & (slots.length - 1)] = store);
-    tablesBySlot = slots;
-    for (SequenceDefinition sequence : after.sequences().values()) {
-      SequenceState existing = sequences.get(sequence.id());
-      if (existing == null || !existing.definition().equals(sequence)) {
+    long known = nextObjectId;
+    nextObjectId = Math.max(known, maxId + 1);
+    for (long id : after.sequencesChangedSince(before)) {
+      if (after.sequence(id) instanceof SequenceDefinition sequence) {
         SequenceState changed = new SequenceState(sequence, this::logCeiling);
-        if (existing != null) {
+        if (sequences.get(id) instanceof SequenceState existing) {
           existing.handOver(changed);
         }
-        sequences.put(sequence.id(), changed);
+        sequences.put(id, changed);
+      } else {
+        sequences.remove(id);
       }
     }
-    sequences.keySet().removeIf(id -> after.sequence(id) == null);
+  }
+
+  private void updateSlot(long tableId) {
+    if (tablesBySlot.length() >= 2 * tables.size()) {
+      tablesBySlot.set((int) tableId & (tablesBySlot.length() - 1), tables.get(tableId));
+      return;
+    }
+    AtomicReferenceArray<@Nullable TableStore> slots =
+        new AtomicReferenceArray<>(8 * Integer.highestOneBit(tables.size()));
+    tables.forEach((id, store) -> slots.set(id.intValue() & (slots.length() - 1), store));
+    tablesBySlot = slots;
   }
 
   private synchronized CompletableFuture<?> logCeiling(SequenceAdvance advance) {

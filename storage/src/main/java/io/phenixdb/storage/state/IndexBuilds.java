@@ -101,9 +101,9 @@ public final class IndexBuilds implements AutoCloseable {
     Map<Long, List<StoredIndex>> all = new HashMap<>();
     Map<Long, List<StoredIndex>> missing = new HashMap<>();
     lazy.clear();
-    for (TableDefinition table : after.storedTables()) {
-      if (state.table(table.id()) instanceof TableStore store
-          && DatabaseState.isChanged(table, before, after)) {
+    for (long id : after.tablesChangedSince(before)) {
+      if (state.table(id) instanceof TableStore store
+          && after.table(id) instanceof TableDefinition table) {
         List<StoredIndex> planned =
             store
                 .keys()

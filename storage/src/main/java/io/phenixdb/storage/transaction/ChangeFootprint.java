@@ -107,9 +107,7 @@ final class ChangeFootprint {
       case CatalogChange.DropFunction drop -> write(drop.functionId());
       case CatalogChange.PutTrigger put -> trigger(put.trigger());
       case CatalogChange.DropTrigger drop ->
-          before.triggers().stream()
-              .filter(each -> each.id() == drop.triggerId())
-              .forEach(this::trigger);
+          Stream.ofNullable(before.trigger(drop.triggerId())).forEach(this::trigger);
       case CatalogChange.CreateGraph create -> {
         put(create.graph().id(), create.graph().name());
         create.graph().vertexTables().forEach(vertices -> read(vertices.tableId()));
@@ -229,10 +227,9 @@ final class ChangeFootprint {
     }
     read(type.baseId());
     if (before.type(type.id()) != null) {
-      for (TableDefinition table : before.tables().values()) {
+      for (TableDefinition table : before.tablesHolding(type.id())) {
         writeIfChanged(table);
-        if (type.isDomain()
-            && table.columns().stream().anyMatch(column -> hasDomain(column, type.id()))) {
+        if (type.isDomain()) {
           use(table.id(), LockMode.SHARE_ROW_EXCLUSIVE, false);
         }
       }
@@ -247,17 +244,6 @@ final class ChangeFootprint {
         && old.type().enumeration() instanceof EnumType was
         && type.type().enumeration() instanceof EnumType is
         && is.labels().containsAll(was.labels());
-  }
-
-  private boolean hasDomain(ColumnDefinition column, long domainId) {
-    return Stream.concat(Stream.of(column.domainId()), column.type().fieldDomains())
-        .anyMatch(id -> isBasedOn(id, domainId));
-  }
-
-  private boolean isBasedOn(long typeId, long domainId) {
-    return typeId == domainId
-        || (before.type(typeId) instanceof TypeDefinition type
-            && isBasedOn(type.baseId(), domainId));
   }
 
   /** For a table whose definition follows that of another object. */
@@ -275,12 +261,10 @@ final class ChangeFootprint {
 
   private void dropIndex(long indexId) {
     write(indexId);
-    for (IndexDefinition index : before.indexes().values()) {
-      if (index.id() == indexId) {
-        read(index.tableId());
-        if (index.constraint() != null) {
-          use(index.tableId(), LockMode.SHARE_ROW_EXCLUSIVE, false);
-        }
+    if (before.index(indexId) instanceof IndexDefinition index) {
+      read(index.tableId());
+      if (index.constraint() != null) {
+        use(index.tableId(), LockMode.SHARE_ROW_EXCLUSIVE, false);
       }
     }
   }

@@ -32,7 +32,7 @@ final class FollowerRules {
   private static boolean readsChanged(
       CatalogVersion base, CatalogVersion creator, CatalogVersion other) {
     Set<Long> sources = new HashSet<>();
-    for (TableDefinition view : creator.tables().values()) {
+    for (TableDefinition view : creator.continuousAggregates()) {
       ContinuousAggregate continuous = view.continuous();
       if (continuous != null && base.table(continuous.staleTableId()) == null) {
         continuous.sources().forEach(source -> sources.add(source.tableId()));

@@ -48,7 +48,7 @@ final class StaleSpans {
    */
   void committing(LongPredicate written) {
     WriteSet writes = transaction.writeSet();
-    for (TableDefinition view : writes.catalog().tables().values()) {
+    for (TableDefinition view : writes.catalog().continuousAggregates()) {
       ContinuousAggregate continuous = view.continuous();
       if (continuous != null
           && writes.base().table(continuous.staleTableId()) == null

@@ -23,6 +23,7 @@ class LayeringTest {
       List.of(
           "protocol",
           "error",
+          "collection",
           "access",
           "file",
           "type",

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.access.AccessList;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.PrivilegeGrant;
 import io.phenixdb.storage.access.SecuredObject;
@@ -9,7 +10,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Privileges in the form {@code grantee=letters/grantor}. Stateless. */
@@ -39,8 +39,9 @@ final class AccessLists {
     }
     String owner = objects.principals().owner(object);
     Map<Parties, Map<Privilege, Boolean>> granted = new LinkedHashMap<>();
-    for (PrivilegeGrant grant : objects.catalog().access().grants()) {
-      if (grant.object().equals(object) && !grant.grantee().equals(owner)) {
+    AccessList list = objects.catalog().access().on(object);
+    for (PrivilegeGrant grant : list.grants()) {
+      if (!grant.grantee().equals(owner)) {
         String grantee = grant.grantee().equals(AccessControl.PUBLIC) ? "" : grant.grantee();
         String grantor =
             objects.catalog().access().owns(grant.grantor(), object) ? owner : grant.grantor();
@@ -50,19 +51,16 @@ final class AccessLists {
             .put(grant.privilege(), grant.grantable());
       }
     }
-    boolean isFunction = object.kind() == SecuredObject.Kind.FUNCTION;
+
     boolean isDefaultSchema = object.equals(AccessControl.DEFAULT_USAGE.object());
-    boolean restricted =
-        isFunction
-            ? Objects.requireNonNull(objects.catalog().function(object.id())).traits().restricted()
-            : isDefaultSchema && objects.catalog().access().defaultSchemaRestricted();
-    if (granted.isEmpty() && !restricted && !isDefaultSchema) {
+
+    if (granted.isEmpty() && !list.restricted() && !isDefaultSchema) {
       return null;
     }
-    if ((isFunction || isDefaultSchema) && !restricted) {
+    if (object.publicPrivilege() instanceof Privilege open && !list.restricted()) {
       granted
           .computeIfAbsent(new Parties("", owner), _ -> new EnumMap<>(Privilege.class))
-          .put(isFunction ? Privilege.EXECUTE : Privilege.USAGE, false);
+          .put(open, false);
     }
     List<String> items = new ArrayList<>();
     items.add(ofOwner(object.kind(), owner));

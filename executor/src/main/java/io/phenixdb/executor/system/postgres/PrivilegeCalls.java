@@ -92,7 +92,6 @@ final class PrivilegeCalls {
     Long oid = function instanceof Long number ? number : names.signature((String) function);
     FunctionDefinition found = oid == null ? null : objects.functions().get(oid);
     return found == null
-        || (!found.traits().restricted() && privileges.strip().equalsIgnoreCase("EXECUTE"))
         || any(role(role), SecuredObject.of(SecuredObject.Kind.FUNCTION, found.id()), privileges);
   }
 

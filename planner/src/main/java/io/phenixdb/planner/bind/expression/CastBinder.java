@@ -194,7 +194,8 @@ final class CastBinder {
       return binder.call("INTERVAL", place, value, make.text(fields.getStartUnit().name()));
     }
     boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
-    boolean exact = name.isPlain() ? name.digits() >= 0 : coercion.dialect().isPostgres() && !anyFields;
+    boolean exact =
+        name.isPlain() ? name.digits() >= 0 : coercion.dialect().isPostgres() && !anyFields;
     boolean interval = Casts.isInterval(from) || from.is(ExtendedKind.INTERVAL);
     if (!exact
         && interval

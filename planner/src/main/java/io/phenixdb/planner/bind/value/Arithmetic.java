@@ -34,10 +34,7 @@ final class Arithmetic {
   private final Coercion coercion;
   private final Expressions make;
 
-  /**
-   * Arithmetic over a statement's conversions.
-   *
-   */
+  /** Arithmetic over a statement's conversions. */
   Arithmetic(Coercion coercion) {
     this.coercion = coercion;
     this.make = coercion.make();
@@ -177,7 +174,9 @@ final class Arithmetic {
           ? make.call(NumericFunction.NUMERIC_MULTIPLY, DataType.NUMERIC, left, right)
           : make.call(operator, type, first, second);
     }
-    if (operator == ArithmeticOperator.MODULO && Casts.isInteger(common) && !coercion.dialect().isPostgres()) {
+    if (operator == ArithmeticOperator.MODULO
+        && Casts.isInteger(common)
+        && !coercion.dialect().isPostgres()) {
       // The remainder has the divisor's type, as in the standard.
       return coercion.convert(
           make.call(

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.bind.value;
 
-import io.phenixdb.storage.catalog.Dialect;
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
 import io.phenixdb.parser.datetime.IntervalText;
@@ -14,6 +13,7 @@ import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;

@@ -1,13 +1,12 @@
 package io.phenixdb.planner.bind.value;
 
-import java.util.function.Supplier;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.planner.function.ConstantOperator;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;

@@ -109,7 +109,9 @@ final class OperatorForms {
   private static RexNode arithmetic(Functions functions, Call call, ArithmeticOperator operator) {
     List<RexNode> operands = functions.arithmetic().typed(operator, call.get(0), call.get(1));
     if (operands.stream().allMatch(operand -> Untyped.of(operand) != null)) {
-      if (functions.coercion().dialect().isPostgres() || call.text(0) != null || call.text(1) != null) {
+      if (functions.coercion().dialect().isPostgres()
+          || call.text(0) != null
+          || call.text(1) != null) {
         throw call.undefined();
       }
       // A guess for two parameters, which the types of their values replace.

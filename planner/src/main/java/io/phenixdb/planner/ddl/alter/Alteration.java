@@ -1,7 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.catalog.CatalogWithTable;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.follow.ColumnChange;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -90,7 +89,7 @@ public final class Alteration {
 
   /** The catalog with the draft, and with the texts that have followed the actions so far. */
   Catalog catalog() {
-    return new CatalogWithTable(followed, draft.definition());
+    return followed.withDraft(draft.definition());
   }
 
   /** Takes the changes of stored texts that an action causes. */

@@ -203,7 +203,9 @@ public final class ShowPlanner {
           case TABLE, FOREIGN_TABLE ->
               Partitions.tableOf(name, scope) == null
                   ? table(text, scope.names().table(name))
-                  : text.of(Objects.requireNonNull(scope.names().find(name, catalog::view)));
+                  : text.of(
+                      Objects.requireNonNull(
+                          scope.names().<ViewDefinition>find(name, catalog::view)));
           case PROPERTY_GRAPH -> text.of(scope.names().graph(name));
           case VIEW -> {
             ViewDefinition view = scope.names().find(name, catalog::view);
