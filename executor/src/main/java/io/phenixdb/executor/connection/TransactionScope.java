@@ -241,7 +241,7 @@ final class TransactionScope {
   void renewSnapshot(Transaction transaction) {
     if (open == null || steps == 1) {
       transaction.startAgain();
-    } else {
+    } else if (transaction.isolation().hasStatementSnapshots() || !transaction.renewDefinitions()) {
       transaction.startStatement();
     }
   }
@@ -258,7 +258,8 @@ final class TransactionScope {
   /**
    * Lets a statement that has lost a race run again within the open transaction, if nobody has seen
    * anything of the snapshot that it lost with: each statement of a READ COMMITTED transaction has
-   * its own, and a first statement is the only one.
+   * its own, and a first statement is the only one. Any other one may have met only a newer
+   * definition.
    *
    * @return whether it may run again
    */
@@ -271,7 +272,7 @@ final class TransactionScope {
       return true;
     }
     if (steps > 1 || machine.savepointPositions().findAny().isPresent()) {
-      return false;
+      return transaction.renewDefinitions();
     }
     transaction.startAgain();
     steps = 0;

@@ -118,6 +118,16 @@ public interface Transaction extends AutoCloseable {
   void renewSnapshot();
 
   /**
+   * Takes the newest definitions and keeps the rows of its snapshot, so that it can write a table
+   * that was altered since. Returns false if there are none, or if it cannot do so.
+   *
+   * @throws DatabaseException 40001 if those rows do not fit them; the transaction must then end
+   */
+  default boolean renewDefinitions() {
+    return false;
+  }
+
+  /**
    * Keeps the snapshot of a statement while the statements of a routine that it calls take their
    * own. Calls nest.
    */

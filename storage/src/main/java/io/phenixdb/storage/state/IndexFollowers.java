@@ -41,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -433,5 +434,15 @@ public final class IndexFollowers {
   public void close() {
     indexes.values().forEach(this::close);
     indexes.clear();
+  }
+
+  /** The tables of the indexes that only the later of two catalogs has. */
+  public Set<Long> newlyIndexedTables(CatalogVersion before, CatalogVersion after) {
+    Map<Long, Plan> added = plans(after);
+    added.keySet().removeAll(plans(before).keySet());
+    return added.values().stream()
+        .flatMap(plan -> plan.tables().stream())
+        .map(TableDefinition::id)
+        .collect(Collectors.toSet());
   }
 }

@@ -382,6 +382,11 @@ final class EngineTransaction implements Transaction {
   }
 
   @Override
+  public boolean renewDefinitions() {
+    return !ended && snapshot.renewDefinitions();
+  }
+
+  @Override
   public void saveSnapshot() {
     checkActive();
     snapshot.stack().save();

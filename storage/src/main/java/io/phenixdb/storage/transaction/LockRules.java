@@ -35,7 +35,7 @@ final class LockRules {
     long snapshot = transaction.snapshotTimestamp();
     for (LockStrength strength : LockStrength.values()) {
       for (Claim claim : transaction.locks().unwritten().of(strength)) {
-        requireCurrent(claim, strength, snapshot);
+        requireCurrent(claim, strength, transaction.snapshot());
       }
     }
     if (recent.isEmpty()) {
@@ -50,14 +50,15 @@ final class LockRules {
       }
     }
     for (TableWriteSet own : transaction.writeSet().tables()) {
-      if (!own.untouched() && wereLocked(own, snapshot, !eachStatementIsNew)) {
+      if (!own.untouched() && wereLocked(own, transaction.snapshot(), !eachStatementIsNew)) {
         throw conflict("locked what it has written");
       }
     }
   }
 
   /** Raises 40001 if a snapshot is too old for something that is locked now. */
-  void requireCurrent(Claim claim, LockStrength strength, long snapshot) {
+  void requireCurrent(Claim claim, LockStrength strength, TransactionSnapshot of) {
+    long snapshot = claim.isOfCatalog() ? of.ofDefinitions() : of.timestamp();
     if ((!claim.isOfCatalog() && changed(claim, snapshot))
         || recent.forbid(claim, strength, snapshot)) {
       throw conflict("changed or locked what it has locked");
@@ -65,10 +66,16 @@ final class LockRules {
   }
 
   /** Whether a commit after a snapshot has locked a table against writers. */
-  boolean wasLocked(long tableId, long snapshot) {
+  boolean wasLocked(long tableId, TransactionSnapshot snapshot) {
     return !recent.isEmpty()
-        && (recent.forbid(Claim.ofTable(tableId), LockStrength.EXCLUSIVE, snapshot)
-            || recent.forbid(Claim.ofWriteRules(tableId), LockStrength.EXCLUSIVE, snapshot));
+        && (wereRowsLocked(tableId, snapshot.timestamp())
+            || recent.forbid(
+                Claim.ofWriteRules(tableId), LockStrength.EXCLUSIVE, snapshot.ofDefinitions()));
+  }
+
+  /** The same for a commit that has read or rewritten the table's rows under that lock. */
+  boolean wereRowsLocked(long tableId, long snapshot) {
+    return recent.forbid(Claim.ofTable(tableId), LockStrength.EXCLUSIVE, snapshot);
   }
 
   /**
@@ -91,14 +98,15 @@ final class LockRules {
    * @param rows whether to look at its rows one by one; those that it has the locks of were waited
    *     for, which is all that READ COMMITTED asks for
    */
-  private boolean wereLocked(TableWriteSet own, long snapshot, boolean rows) {
+  private boolean wereLocked(TableWriteSet own, TransactionSnapshot snapshot, boolean rows) {
     if (wasLocked(own.tableId(), snapshot)) {
       return true;
     }
     if (rows && own.endedCount() > 0) {
       for (long[] rowIds : own.endedRows()) {
         for (long rowId : rowIds) {
-          if (recent.forbid(new Claim(own.tableId(), rowId), LockStrength.EXCLUSIVE, snapshot)) {
+          if (recent.forbid(
+              new Claim(own.tableId(), rowId), LockStrength.EXCLUSIVE, snapshot.timestamp())) {
             return true;
           }
         }

@@ -43,7 +43,7 @@ final class SchemaLocks {
       }
     }
     transaction.locks().takeWhole(Claim.ofTable(table.id()), LockMode.ROW_EXCLUSIVE, false);
-    if (rules().wasLocked(table.id(), transaction.snapshotTimestamp())) {
+    if (rules().wasLocked(table.id(), transaction.snapshot())) {
       throw LockRules.conflict("changed or locked table " + table.name());
     }
     written = Arrays.copyOf(written, written.length + 1);
@@ -102,8 +102,7 @@ final class SchemaLocks {
   void reserve(long tableId) {
     transaction.locks().takeWhole(Claim.ofTable(tableId), LockMode.SHARE_UPDATE_EXCLUSIVE, true);
     rules()
-        .requireCurrent(
-            Claim.ofWriteRules(tableId), LockStrength.SHARED, transaction.snapshotTimestamp());
+        .requireCurrent(Claim.ofWriteRules(tableId), LockStrength.SHARED, transaction.snapshot());
   }
 
   /** Locks a catalog object or name. Only shard 0 has such locks. */
@@ -114,7 +113,7 @@ final class SchemaLocks {
 
   /** Checks the version of what is locked, and has the commit check and advance it. */
   private void relyOn(Claim claim, LockStrength strength) {
-    rules().requireCurrent(claim, strength, transaction.snapshotTimestamp());
+    rules().requireCurrent(claim, strength, transaction.snapshot());
     transaction.locks().unwritten().add(claim, strength);
   }
 

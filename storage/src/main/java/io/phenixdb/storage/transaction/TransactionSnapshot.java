@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.state.DatabaseState.Published;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class TransactionSnapshot {
 
   private long first;
 
+  /** When it last took newer definitions without newer rows. */
+  private long definitions;
+
   /** Null until a routine is called. */
   private @Nullable SnapshotStack stack;
 
@@ -34,6 +38,28 @@ final class TransactionSnapshot {
 
   long timestamp() {
     return timestamp;
+  }
+
+  /** The snapshot of its definitions. */
+  long ofDefinitions() {
+    return Math.max(definitions, timestamp);
+  }
+
+  /** As {@link Transaction#renewDefinitions}. */
+  boolean renewDefinitions() {
+    Published newest = transaction.system().newestUnsharded();
+    CatalogVersion before = transaction.writeSet().base();
+    // What a serializable transaction has read is recorded in terms of its definitions.
+    if (newest.catalog() == before || transaction.isolation() == IsolationLevel.SERIALIZABLE) {
+      return false;
+    }
+    transaction.requireNoLostRace();
+    transaction.continueWith(newest.catalog());
+    if (!new SnapshotFit(transaction, before).holds()) {
+      throw CommitValidator.conflict("both the definition and the rows of a table");
+    }
+    definitions = newest.timestamp();
+    return true;
   }
 
   /** The snapshot of the first query. */
