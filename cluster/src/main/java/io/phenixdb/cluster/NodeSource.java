@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.protocol.Since;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,8 @@ record NodeSource(
         membership.options().replica(),
         nodes,
         NodeStatus.VERSION,
-        term);
+        term,
+        Since.CURRENT);
   }
 
   /**

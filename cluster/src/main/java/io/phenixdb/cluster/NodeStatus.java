@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.protocol.Since;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param nodes of the cluster, as far as it knows; none before it has the database open
  * @param version of what it exchanges with other nodes
  * @param term the latest Raft term that it knows; -1 from releases that do not tell
+ * @param revision of the protocol, as {@link Since} counts
  */
 record NodeStatus(
     boolean hasDatabase,
@@ -22,7 +24,8 @@ record NodeStatus(
     boolean replica,
     NodeList nodes,
     int version,
-    long term) {
+    long term,
+    int revision) {
   /**
    * Of this release. It rises with whatever an earlier one cannot read, in the log or in a copy.
    */
@@ -33,7 +36,7 @@ record NodeStatus(
   /** A node that has no database open. */
   static NodeStatus closed(boolean hasDatabase, String nodeId) {
     return new NodeStatus(
-        hasDatabase, "", nodeId, false, false, new NodeList(List.of()), VERSION, -1);
+        hasDatabase, "", nodeId, false, false, new NodeList(List.of()), VERSION, -1, Since.CURRENT);
   }
 
   /** Reads what {@link #toString} writes; further words are those of later releases. */
@@ -47,7 +50,8 @@ record NodeStatus(
         word(words, 5).equals("replica"),
         NodeList.parse(word(words, 6) + " " + word(words, 7)),
         word(words, 8).matches("\\d{1,9}") ? Integer.parseInt(word(words, 8)) : 1,
-        word(words, 9).matches("\\d{1,18}") ? Long.parseLong(word(words, 9)) : -1);
+        word(words, 9).matches("\\d{1,18}") ? Long.parseLong(word(words, 9)) : -1,
+        word(words, 10).matches("\\d{1,9}") ? Integer.parseInt(word(words, 10)) : 0);
   }
 
   /** Whether its database may hold what this release does not know. */
@@ -78,6 +82,7 @@ record NodeStatus(
         replica ? "replica" : "votes",
         nodes.toText(),
         Integer.toString(version),
-        Long.toString(term));
+        Long.toString(term),
+        Integer.toString(revision));
   }
 }

@@ -50,6 +50,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   private final RaftMetadataBackup spare;
   private final CommitWatchdog watchdog;
+  private final NodeRevisions revisions = new NodeRevisions(this::statusOf);
   private volatile @Nullable LogClient log;
   private volatile @Nullable RaftStateMachine reading;
 
@@ -99,6 +100,18 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   @Override
   public long id() {
     return membership.clusterId().getMostSignificantBits();
+  }
+
+  @Override
+  public boolean allNodesHave(int revision) {
+    return knownNodes().all().stream()
+        .allMatch(node -> node.id().equals(self()) || revisions.of(node) >= revision);
+  }
+
+  private @Nullable NodeStatus statusOf(ClusterOptions.Node node) {
+    try (PeerClient peer = membership.site().connect(node)) {
+      return peer.status();
+    }
   }
 
   @Override

@@ -10,8 +10,10 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -34,6 +36,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +52,7 @@ final class LocalNodes implements AutoCloseable {
   private int electionMillis = ELECTION_MILLIS;
   private BiFunction<Integer, StorageOptions, StorageOptions> configuration =
       (_, options) -> options;
+  private Function<DatabaseOptions, Database> opener = EmbeddedDatabase::open;
   private final List<Node> addresses = new ArrayList<>();
   private final List<@Nullable Database> databases = new ArrayList<>();
   private final Map<Integer, RaftLog> logs = new ConcurrentHashMap<>();
@@ -119,7 +124,7 @@ final class LocalNodes implements AutoCloseable {
     logs.put(node, (RaftLog) log);
     StorageOptions storage = configuration.apply(node, StorageOptions.at(data(node)).sharedBy(log));
     storage = storage.with(storage.operations().withEncryptionKey(options.masterKeys()));
-    databases.set(node, EmbeddedDatabase.open(new DatabaseOptions(storage, 64 << 20)));
+    databases.set(node, opener.apply(new DatabaseOptions(storage, 64 << 20)));
   }
 
   /** Opens nodes that know each other. */
@@ -159,6 +164,13 @@ final class LocalNodes implements AutoCloseable {
   /** Has the options of each node changed when it is opened from now on. */
   void configure(BiFunction<Integer, StorageOptions, StorageOptions> change) {
     configuration = change;
+  }
+
+  /** Has the engine of each node wrapped when it is opened from now on. */
+  void wrapEngines(UnaryOperator<StorageEngine> wrapper) {
+    opener =
+        options ->
+            EmbeddedDatabase.over(wrapper.apply(DatabaseFiles.open(options.storage())), options);
   }
 
   /** Has nodes opened with another election timeout from now on. */

@@ -97,6 +97,31 @@ class ShardTransactionsTest extends ShardedClusterFixture {
     }
   }
 
+  @Test
+  @Timeout(120)
+  void aSchemaChangeLetsAWriterOfAnotherNodeGoOnToOtherShards() {
+    cluster.createAccounts("altered");
+    try (Session writer = cluster.connect(cluster.leadingNone(0), "BEGIN", deposit("altered", 3));
+        Session owner = cluster.connect(nodes.leader())) {
+      CompletableFuture<String> change =
+          inThread(() -> state(owner, "ALTER TABLE altered ALTER balance TYPE text"));
+      awaitBlocked(owner, writer);
+      assertEquals(
+          "",
+          inThread(
+                  () -> {
+                    try (Session other = cluster.connect(cluster.leadingNone(0))) {
+                      return state(other, deposit("altered", 2));
+                    }
+                  })
+              .join());
+      run(writer, deposit("altered", 1));
+      run(writer, "COMMIT");
+      assertEquals("", change.join());
+    }
+    assertEquals(3, cluster.read(0, "SELECT COUNT(*) FROM altered WHERE balance = '101'"));
+  }
+
   private void awaitBlocked(Session waiter, Session holder) {
     String sql =
         "SELECT COUNT(*) WHERE " + holder.id() + " = ANY (pg_blocking_pids(" + waiter.id() + "))";

@@ -8,23 +8,19 @@ import io.phenixdb.storage.engine.SchemaChange;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The catalog changes of a running statement. Confined to the session. */
 final class Definition {
   private final CommandContext context;
-  private final SchemaChange change;
+
   private final Set<Long> dependencies = new LinkedHashSet<>();
 
+  /** Null until it is needed, since it involves every shard. */
+  private @Nullable SchemaChange change;
+
   Definition(CommandContext context) {
-    StatementActivity activity = context.activity();
     this.context = context;
-    this.change =
-        context
-            .transaction()
-            .beginSchemaChange((rows, total) -> {
-              activity.tell(rows, total);
-              activity.cancellation().check();
-            });
   }
 
   CommandContext context() {
@@ -32,13 +28,30 @@ final class Definition {
   }
 
   SchemaChange change() {
+    if (change == null) {
+      StatementActivity activity = context.activity();
+      change =
+          context
+              .transaction()
+              .beginSchemaChange((rows, total) -> {
+                activity.tell(rows, total);
+                activity.cancellation().check();
+              });
+    }
     return change;
+  }
+
+  /** As {@link SchemaChange#endAction}. */
+  void endAction() {
+    if (change != null) {
+      change.endAction();
+    }
   }
 
   /** Changes the transaction's catalog. */
   void apply(List<CatalogChange> changes) {
     changes.forEach(context.activity()::begins);
-    changes.forEach(change::add);
+    changes.forEach(each -> change().add(each));
     for (CatalogChange each : changes) {
       Dependencies.readBy(each, context.planning()).forEach(dependencies::add);
     }
@@ -47,7 +60,9 @@ final class Definition {
 
   /** Completes the changes so far, and locks the objects that they read. */
   void complete() {
-    change.complete();
+    if (change != null) {
+      change.complete();
+    }
     dependencies.forEach(context.transaction()::dependOn);
     dependencies.clear();
   }

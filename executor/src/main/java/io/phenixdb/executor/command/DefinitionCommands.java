@@ -74,7 +74,7 @@ final class DefinitionCommands {
         for (Function<PlanningContext, Command> stage : all.stages()) {
           warnings.addAll(
               step(stage.apply(definition.context().planning()), definition, others).warnings());
-          definition.change().endAction();
+          definition.endAction();
         }
         yield new Outcome(0, List.of(), warnings);
       }

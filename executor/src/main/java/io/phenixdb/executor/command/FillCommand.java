@@ -20,6 +20,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.InitialValue;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.SchemaChange;
+import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.Layout;
 import java.util.ArrayList;
@@ -69,8 +70,7 @@ final class FillCommand {
 
   /** Returns false if storage cannot do it. */
   private boolean fillOnline(String sql) {
-    if (context.transaction().catalog().sharding().hasShards()
-        || !(plan(sql) instanceof ModifyPlan.Update update)) {
+    if (!(plan(sql) instanceof ModifyPlan.Update update)) {
       return false;
     }
     TableDefinition table = update.table();
@@ -88,8 +88,9 @@ final class FillCommand {
     change.forEachRow(
         table,
         filled,
-        (first, results) -> {
-          ExecutionContext execution = context.execution(new Object[] {first, first}, null);
+        results -> {
+          ExecutionContext execution =
+              context.execution(new Object[] {ScanRequest.UNPROCESSED}, null);
           execution.keepToThread(); // The other processors are left to the writers.
           compiled.preview(execution, results);
         });

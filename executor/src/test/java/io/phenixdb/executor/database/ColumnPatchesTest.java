@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.HotMemory;
+import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -101,6 +102,43 @@ class ColumnPatchesTest {
         + "' TO '"
         + folder.resolve(target)
         + "'";
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 1",
+        "ALTER DATABASE ADD SHARDS 2; ALTER SYSTEM SET distribute_new_tables = on"
+      })
+  void theChangeFeedReportsNewValuesAsUpdates(String setup) {
+    DatabaseOptions feeding =
+        new DatabaseOptions(
+            options()
+                .with(options().operations().withJournal(JournalOptions.off().withChanges(true))),
+            1 << 28);
+    String updates =
+        "SELECT count(*), count(DISTINCT commit_id), count(*) FILTER (WHERE g = 2 * n) FROM TABLE(CHANGES('t')) WHERE change = 'UPDATE'";
+    try (HeldChanges held = new HeldChanges(feeding)) {
+      held.write(
+          setup
+              + "; CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t SELECT i, i FROM generate_series(1, 5000) g(i)");
+      var _ =
+          held.at(
+              0.5,
+              () ->
+                  held.write(
+                      "DELETE FROM t WHERE id < 3; INSERT INTO t VALUES (0, 0); CHECKPOINT"));
+      held.write(
+          "BEGIN; ALTER TABLE t ADD g int GENERATED ALWAYS AS (2 * n) STORED; UPDATE t SET n = n WHERE id = 9; COMMIT");
+      held.write(
+          "CREATE INDEX ON t ((n + 1)); ALTER TABLE t ADD unset int, ADD one int DEFAULT 1; BEGIN; ALTER TABLE t ADD k serial; ROLLBACK");
+      assertEquals(
+          List.of(List.of(4999L, 1L, 4999L)), rows(held.database().connect("me"), updates));
+    }
+    try (Database again = EmbeddedDatabase.open(feeding)) {
+      assertEquals(List.of(List.of(4999L, 1L, 4999L)), rows(again.connect("me"), updates));
+      assertEquals(List.of(), rows(again.connect("me"), "CHECK DATABASE"));
+    }
   }
 
   @Test

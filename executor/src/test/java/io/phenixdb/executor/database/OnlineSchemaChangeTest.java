@@ -15,7 +15,9 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,14 +45,18 @@ class OnlineSchemaChangeTest {
       "SELECT count(*) FROM t WHERE n = 'n' || CASE id WHEN 1 THEN 9002 ELSE id END";
 
   @TempDir private Path folder;
-  private HeldChanges held;
-  private Session session;
+  HeldChanges held;
+  Session session;
+
+  /** Sets up the database before it has tables. */
+  void prepare() {}
 
   /** The table has rows in a segment and in the delta store. */
   @BeforeEach
   void open() {
     held = new HeldChanges(DatabaseOptions.at(folder.resolve("live")));
     session = held.database().connect("me");
+    prepare();
     String insert =
         "INSERT INTO t SELECT i, i, 'Row' || i, 1 + i %% 3, CAST('[' || i || ',1]' AS vector(2)) FROM generate_series(%d, %d) g(i)";
     run(
@@ -64,7 +70,7 @@ class OnlineSchemaChangeTest {
     held.close();
   }
 
-  private void run(String statements) {
+  void run(String statements) {
     for (String sql : statements.split("; ", -1)) {
       Sessions.run(session, sql);
     }
@@ -83,11 +89,13 @@ class OnlineSchemaChangeTest {
           Files.copy(file, to);
         }
       }
+    } catch (NoSuchFileException | UncheckedIOException e) {
+      return crashed(); // A replaced file was deleted in the background.
     }
     return EmbeddedDatabase.open(DatabaseOptions.at(copy));
   }
 
-  private static void assertAnswer(Session reader, String query, long expected) {
+  static void assertAnswer(Session reader, String query, long expected) {
     assertEquals(expected, ((Number) value(reader, query)).longValue(), query);
     assertEquals(List.of(), rows(reader, "CHECK DATABASE"));
   }
@@ -196,6 +204,59 @@ class OnlineSchemaChangeTest {
     var _ = held.at(1, () -> held.write(write));
     assertEquals(state, assertThrows(DatabaseException.class, () -> run(change)).state().code());
     assertAnswer(session, "SELECT count(*) FROM t", 6000);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          CREATE UNIQUE INDEX ON t (s) | SELECT id FROM t WHERE s = 'LATE'
+          CREATE INDEX ON t (n) WHERE s < 'm' | SELECT id FROM t WHERE n IN (7, 9001) AND s < 'm'
+          CREATE UNIQUE INDEX ON t ((s = 'LATE'), n) | SELECT id FROM t WHERE (s = 'LATE') = true
+          ALTER TABLE t ADD CHECK (s <> 'x') | SELECT id FROM t WHERE s = 'LATE'
+          ALTER TABLE t ADD UNIQUE (s); CREATE TABLE c (s text REFERENCES t (s)); INSERT INTO c SELECT s FROM t WHERE id > 9 | SELECT id FROM t WHERE s = 'LATE'
+          """)
+  void aCollationChangesBesideWriters(String setup, String query) {
+    run(
+        "CREATE COLLATION anycase (provider = icu, locale = 'und-u-ks-level2', deterministic = false); "
+            + setup);
+    CompletableFuture<Void> wrote = held.at(0, () -> held.write(WRITES));
+    run("ALTER TABLE t ALTER s TYPE varchar(20) COLLATE anycase");
+    assertTrue(wrote.isDone());
+    assertEquals(1, rows(session, query).size());
+    assertAnswer(session, query, 9001);
+  }
+
+  @Test
+  void periodsAndTheirKeysAreAddedBesideWriters() {
+    run("ALTER TABLE t ADD a date DEFAULT DATE '2020-01-01', ADD b date DEFAULT DATE '2021-01-01'");
+    String period = "ALTER TABLE t ADD PERIOD FOR valid (a, b)";
+    var _ = held.at(0, () -> held.write("UPDATE t SET a = b WHERE id = 2"));
+    assertState(SqlState.CHECK_VIOLATION, () -> run(period));
+    run("UPDATE t SET a = DATE '2020-06-01' WHERE id = 2; " + period);
+    String key = "ALTER TABLE t ADD UNIQUE (n, valid WITHOUT OVERLAPS)";
+    var _ = held.at(1, () -> held.write("UPDATE t SET n = 5 WHERE id = 2"));
+    assertState(SqlState.EXCLUSION_VIOLATION, () -> run(key));
+    run("UPDATE t SET a = b, b = DATE '2022-01-01' WHERE id = 2; " + key);
+    assertAnswer(session, "SELECT count(*) FROM t WHERE n = 5", 2);
+  }
+
+  @Test
+  void aTableWithHistoryGainsAColumnWithoutNewVersions() {
+    run("ALTER TABLE t ADD SYSTEM VERSIONING");
+    var _ = held.at(0, () -> held.write(WRITES));
+    run("ALTER TABLE t ADD g int GENERATED ALWAYS AS (n * 2) STORED");
+    assertAnswer(session, "SELECT count(*) FROM t WHERE g = n * 2", 6000);
+    assertAnswer(session, "SELECT sum(id) FROM t FOR SYSTEM_TIME ALL WHERE g IS NULL", 3);
+  }
+
+  @Test
+  void aVolatileDefaultIsEvaluatedOnceForEachRowVersion() {
+    var _ = held.at(0, () -> held.write(WRITES));
+    run("ALTER TABLE t ADD k serial");
+    assertAnswer(session, "SELECT max(k) FROM t", 6002);
   }
 
   @Test

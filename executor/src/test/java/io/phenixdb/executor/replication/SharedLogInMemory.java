@@ -88,6 +88,11 @@ final class SharedLogInMemory {
     }
 
     @Override
+    public boolean allNodesHave(int revision) {
+      return true;
+    }
+
+    @Override
     public boolean isNew() {
       return entry(1) == null;
     }

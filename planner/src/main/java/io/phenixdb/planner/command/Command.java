@@ -65,12 +65,12 @@ public sealed interface Command extends PlannedStatement {
       List<String> onlineSql)
       implements Command {
     /**
-     * An UPDATE of the rows from an id on, which both of its parameters give. It only checks rows
-     * and computes new columns.
+     * An UPDATE of the rows from an id on, which its parameter gives. It only checks rows and
+     * computes new columns.
      */
     public static String onlineUpdate(String update, @Nullable String condition) {
       return update
-          + " WHERE is_new_row(\"$row_id\", ?) AND \"$row_id\" >= ?"
+          + " WHERE is_new_row(\"$row_id\", ?)"
           + (condition == null ? "" : " AND (" + condition + ")");
     }
 

@@ -87,7 +87,9 @@ class ShardsSqlTest {
     }
     try (Connection connection = open("db")) {
       Answers.run(connection, "INSERT INTO rate VALUES (1, 7)");
+      Answers.run(connection, "BEGIN", "UPDATE rate SET n = 9");
       refused("0A000", () -> Answers.run(connection, "ALTER TABLE rate ALTER id TYPE VARCHAR"));
+      Answers.run(connection, "ROLLBACK");
     }
     Files.move(shard, folder.resolve("lost"));
     Files.move(stale, shard);

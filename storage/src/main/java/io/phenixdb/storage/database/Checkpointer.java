@@ -487,7 +487,8 @@ final class Checkpointer {
     Set<FileName> nowListed = new HashSet<>();
     List<TableFiles> tables = new ArrayList<>();
     for (TableStore store : state.tables()) {
-      if (header.catalog().table(store.tableId()) == null) {
+      TableDefinition table = header.catalog().table(store.tableId());
+      if (table == null) {
         continue;
       }
       List<SegmentFiles> segments = new ArrayList<>();
@@ -497,7 +498,9 @@ final class Checkpointer {
         nowDescribed.put(segment.id(), now);
         list(now.files(), nowListed);
       }
-      tables.add(new TableFiles(store.tableId(), store.frozenBelow(), segments));
+      tables.add(
+          new TableFiles(
+              store.tableId(), store.frozenBelow(), segments, store.columns().pending(table)));
     }
     indexes.forEach(index -> nowListed.add(new FileName(Tier.WARM, index.file())));
     if (directory != null) {

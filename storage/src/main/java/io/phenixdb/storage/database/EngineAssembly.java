@@ -99,7 +99,6 @@ final class EngineAssembly {
     if (journal != null) {
       checkpointer.follow(journal);
       transactions.record(journal.recorder());
-      transactions.setFeedsChanges(options.operations().journal().changes());
     }
     EdgeLearner learner = null;
     if (options.operations().learning() && opened.shard().number() > 0) {

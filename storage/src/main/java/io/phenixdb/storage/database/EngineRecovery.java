@@ -107,7 +107,7 @@ final class EngineRecovery {
                 // Other nodes may have frozen the ids below, and would drop a new row among them.
                 state.tables().forEach(store -> store.alignRowIds(rows.nextRowId(store.tableId())));
                 if (shared != null && rows.move() != null) {
-                  agreed.add(position, rows, state, Math.max(nextObjectId, state.nextObjectId()));
+                  agreed.add(position, rows, state, nextObjectId);
                 }
               });
       replay.run(log, manifest.applied(), shard.logs().lastIndex(shard.number()));
@@ -169,6 +169,9 @@ final class EngineRecovery {
               .toList(),
           table.frozenBelow(),
           manifest.timestamp());
+      if (table.pendingColumns() != null) {
+        table.pendingColumns().forEach(store.columns()::keep);
+      }
       stores.add(store);
       for (SegmentFiles segment : table.segments()) {
         lastSegmentId = Math.max(lastSegmentId, segment.id());

@@ -331,7 +331,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private void feedRows(
       long index, CommitEffects effects, CatalogVersion after, ChangeFeed changes) {
     List<FedTable> tables = new ArrayList<>();
-    for (TableEffects table : effects.tables()) {
+    for (TableEffects table : FilledColumns.tablesOf(effects)) {
       TableDefinition definition = after.table(table.tableId());
       if (definition == null
           || after.table(definition.name()) == null
@@ -343,11 +343,17 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
         return;
       }
       FedTable changed = RemovedRows.changes(state, definition, table);
-      boolean altered = !definition.equals(catalog.table(table.tableId()));
-      if (!(altered && RemovedRows.areWrittenAgain(changed, definition))) {
+      TableDefinition before = catalog.table(table.tableId());
+      if (definition.equals(before)) {
+        tables.add(changed);
+      } else if (FilledColumns.find(state, before, definition, effects.commitTimestamp())
+          instanceof FilledColumns filled) {
+        tables.add(filled.asUpdates(changed));
+      } else if (!RemovedRows.areWrittenAgain(changed, definition)) {
         tables.add(changed);
       }
     }
+    tables.removeIf(table -> table.removed().count() + table.added().count() == 0);
     changes.append(index, effects.commitTimestamp(), tables, previous(after));
   }
 
@@ -469,7 +475,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   @Override
   public long lastChange(long tableId) {
     TableStore store = state.table(tableId);
-    return store == null ? 0 : store.lastCommitTimestamp();
+    return store == null ? 0 : store.lastChange();
   }
 
   @Override

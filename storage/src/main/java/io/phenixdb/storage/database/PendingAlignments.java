@@ -46,7 +46,7 @@ final class PendingAlignments {
         new Checkpointer.Header(
             before,
             published.timestamp(),
-            nextObjectId,
+            Math.max(nextObjectId, state.nextObjectId()),
             published.catalog(),
             state.sequenceCeilings());
     if (!waiting.isEmpty() && waiting.getLast().move() == null) {

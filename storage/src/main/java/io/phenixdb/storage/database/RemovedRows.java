@@ -42,7 +42,7 @@ final class RemovedRows {
     Batches removed =
         store == null
             ? new Batches(0, List.of())
-            : removed(store, ColumnSelection.all(table), effects.ended());
+            : read(store, ColumnSelection.all(table), effects.ended());
     Batches added =
         new Batches(
             effects.inserted().size(),
@@ -93,7 +93,7 @@ final class RemovedRows {
   }
 
   /** The sizes of the batches are fixed first: estimates change when rows move to other blocks. */
-  private static Batches removed(TableStore store, ColumnSelection all, EndedRows ended) {
+  static Batches read(TableStore store, ColumnSelection all, EndedRows ended) {
     int[] sizes =
         batches(ended)
             .flatMap(rowIds -> LocatedRows.of(store, rowIds).split(all).stream())

@@ -586,7 +586,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   @Override
   public long lastChange(long tableId) {
     return state.table(tableId) instanceof TableStore store
-        ? Math.min(store.lastCommitTimestamp(), state.published().timestamp())
+        ? Math.min(store.lastChange(), state.published().timestamp())
         : 0;
   }
 

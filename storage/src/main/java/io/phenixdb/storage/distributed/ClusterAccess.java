@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** One transaction's access to the shards of a cluster. */
 final class ClusterAccess implements ShardAccess {
   private final ClusterNode node;
+  private final boolean ordered;
 
   /** By shard. A branch that reads on a follower has none. */
   private final Map<Integer, BranchService> services = new ConcurrentHashMap<>();
@@ -46,6 +47,17 @@ final class ClusterAccess implements ShardAccess {
 
   ClusterAccess(ClusterNode node) {
     this.node = node;
+    this.ordered = node.deadlocks().areWritersOrdered();
+  }
+
+  @Override
+  public void orderWriters() {
+    var _ = node.peers().askAll(PeerService::orderWriters);
+  }
+
+  @Override
+  public boolean isOrdered() {
+    return ordered;
   }
 
   @Override

@@ -23,11 +23,22 @@ import java.util.stream.IntStream;
 final class DeadlockDetector {
   private static final long FIRST_CHECK_MILLIS = 50;
   private static final long MAX_INTERVAL_MILLIS = 1_000;
+  private static final long ORDERED_SECONDS = 5;
 
   private final ClusterNode node;
+  private volatile long orderedUntilNanos = System.nanoTime();
 
   DeadlockDetector(ClusterNode node) {
     this.node = node;
+  }
+
+  /** As {@link io.phenixdb.storage.transaction.ShardAccess#orderWriters}, on this node. */
+  void orderWriters() {
+    orderedUntilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(ORDERED_SECONDS);
+  }
+
+  boolean areWritersOrdered() {
+    return System.nanoTime() - orderedUntilNanos < 0;
   }
 
   /** Waits for a lock; it fails for the victim of a deadlock. */

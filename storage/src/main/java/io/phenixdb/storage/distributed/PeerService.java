@@ -39,6 +39,10 @@ interface PeerService {
   @MethodId(1210)
   List<LockInfo> locks(boolean onlyWaiting);
 
+  /** As {@link DeadlockDetector#orderWriters}; returns true. */
+  @MethodId(1403)
+  boolean orderWriters();
+
   /** As {@link ShardParticipant#inquire}. */
   @MethodId(-459140960)
   CommitLedger.@Nullable Presence inquire(int shard, Intent intent);
@@ -100,6 +104,12 @@ interface PeerService {
     @Override
     public ClusterExports.@Nullable Export exportedSnapshot(String id) {
       return node.exports().local(id);
+    }
+
+    @Override
+    public boolean orderWriters() {
+      node.deadlocks().orderWriters();
+      return true;
     }
 
     @Override

@@ -64,4 +64,9 @@ record RemoteBranch(
   public boolean isLost() {
     return conversation.hasEnded();
   }
+
+  @Override
+  public int revision() {
+    return conversation.peerRevision();
+  }
 }

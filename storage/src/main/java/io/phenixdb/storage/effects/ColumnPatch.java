@@ -10,30 +10,32 @@ import io.phenixdb.storage.type.DataType;
 import java.lang.foreign.MemorySegment;
 
 /**
- * The values of a new column in row versions that are older than the column. Immutable.
+ * The values of a new column in row versions that are older than the column. A patch without rows
+ * only reserves the column. Immutable.
  *
  * @param schema as in {@link TableEffects}
  * @param encoded a list of row ids and a column, as docs/formats/commit-log.md describes them
  */
-public record ColumnPatch(long tableId, int columnId, String schema, MemorySegment encoded) {
+public record ColumnPatch(
+    long tableId, PendingColumn column, String schema, MemorySegment encoded) {
 
   /** The values of the rows with some ids, which must ascend. */
   public static ColumnPatch of(
-      TableDefinition table, int columnId, long[] rowIds, ColumnVector values) {
+      TableDefinition table, PendingColumn column, long[] rowIds, ColumnVector values) {
     ByteWriter out = new ByteWriter(0);
     EffectsCodec.writeRuns(rowIds, out);
     ColumnCodec.write(values, out);
     String schema = table.name().schema();
     return new ColumnPatch(
         table.id(),
-        columnId,
+        column,
         schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema,
         MemorySegment.ofArray(out.toByteArray()));
   }
 
   /** The same patch with its bytes in another place. */
   public ColumnPatch at(MemorySegment copy) {
-    return new ColumnPatch(tableId, columnId, schema, copy);
+    return new ColumnPatch(tableId, column, schema, copy);
   }
 
   /** Decodes the row ids. */

@@ -107,7 +107,7 @@ public final class EffectsCodec {
       for (ColumnPatch patch : effects.patches()) {
         out.putByte(PATCH);
         out.putVarLong(patch.tableId());
-        out.putVarLong(patch.columnId());
+        out.putString(JsonText.write(RecordJson.toJson(patch.column())));
         out.putVarLong(patch.encoded().byteSize());
         out.putBytes(patch.encoded());
         schema = patch.schema();
@@ -348,7 +348,8 @@ public final class EffectsCodec {
             patches.add(
                 new ColumnPatch(
                     in.getVarLong(),
-                    (int) in.getVarLong(),
+                    RecordJson.fromJson(
+                        JsonText.read(in.getString(), SOURCE), PendingColumn.class, SOURCE),
                     "",
                     MemorySegment.ofArray(in.getBytes(in.getCount(1)))));
         default -> throw in.corrupt("an item of unknown kind");

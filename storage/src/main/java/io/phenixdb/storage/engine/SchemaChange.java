@@ -30,11 +30,11 @@ public interface SchemaChange {
   @FunctionalInterface
   interface RowPass {
     /**
-     * Processes the rows that the transaction sees, from a row id on.
+     * Processes the rows of a scan from {@link io.phenixdb.storage.read.ScanRequest#UNPROCESSED}.
      *
      * @param results takes row ids, and the new values of all columns
      */
-    void run(long firstRowId, BiConsumer<long[], Batch> results);
+    void run(BiConsumer<long[], Batch> results);
   }
 
   /** Changes the transaction's catalog. */

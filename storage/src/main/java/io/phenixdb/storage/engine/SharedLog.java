@@ -53,6 +53,12 @@ public interface SharedLog extends AutoCloseable {
     return null;
   }
 
+  /**
+   * Whether all nodes are known to speak a {@link io.phenixdb.storage.protocol.Since revision} of
+   * the protocol. It may ask them.
+   */
+  boolean allNodesHave(int revision);
+
   /** Who leads, as users know it, or an empty text while that is open. */
   String leader();
 

@@ -135,7 +135,7 @@ public final class LockTable {
   }
 
   /** Returns false if the wait has taken too long, or would be part of a deadlock. */
-  boolean takeTentatively(
+  public boolean takeTentatively(
       Claim claim, LockHolder holder, LockMode mode, LockWait wait, long millis) {
     LockWait limited =
         granted -> {

@@ -104,21 +104,35 @@ final class WaitForGraph {
   /**
    * Reports the edges, as pairs of a waiting caller and one in its way. Two more vertices join a
    * session's waits in different lock tables: {@code #id} holds its advisory locks, and {@code !id}
-   * waits for one. They sort before all callers, so they are never the victim.
+   * waits for one. They sort before all callers, so they are never the victim. Waits that end by
+   * themselves are left out.
    */
   void forEachEdge(BiConsumer<Object, Object> edges) {
     for (Waiter waiter : waiters()) {
+      if (waiter.isTentative) {
+        continue;
+      }
       long session = waiter.holder.sessionId();
       Object from = waiter.holder.isAdvisory() ? "!" + session : waiter.holder.caller();
       if (session != 0) {
         edges.accept("#" + session, from);
       }
       for (LockHolder blocker : waiter.blockers()) {
+        if (willLetPass(blocker, waiter)) {
+          continue;
+        }
         edges.accept(from, blocker.isAdvisory() ? "#" + blocker.sessionId() : blocker.caller());
         if (blocker.sessionId() != 0) {
           edges.accept(from, "!" + blocker.sessionId());
         }
       }
     }
+  }
+
+  /** Whether a blocker is a schema change that only stands ahead in the queue. */
+  private static boolean willLetPass(LockHolder blocker, Waiter waiter) {
+    return blocker.waiting instanceof Waiter ahead
+        && ahead.yielding != null
+        && !waiter.queue.conflicting(waiter.holder, waiter.mode).contains(blocker);
   }
 }

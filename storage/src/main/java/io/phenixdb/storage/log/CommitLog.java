@@ -104,6 +104,11 @@ public interface CommitLog extends AutoCloseable {
     return false;
   }
 
+  /** Whether every node that reads the log is known to speak a revision of the protocol. */
+  default boolean isReadWith(int revision) {
+    return true;
+  }
+
   /** Nothing comes from other machines any more, or goes to them. */
   default void stopSharing() {}
 

@@ -3,6 +3,7 @@ package io.phenixdb.storage.manifest;
 import io.phenixdb.storage.catalog.CatalogContents;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.effects.PendingColumn;
 import io.phenixdb.storage.log.LogPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ public record Manifest(
     for (TableFiles table : tables) {
       List<SegmentFiles> segments =
           table.segments().stream().filter(segment -> !lost.test(segment)).toList();
-      left.add(new TableFiles(table.tableId(), table.frozenBelow(), segments));
+      left.add(
+          new TableFiles(table.tableId(), table.frozenBelow(), segments, table.pendingColumns()));
     }
     return new Manifest(
         generation,
@@ -90,10 +92,23 @@ public record Manifest(
    * The segments of a table.
    *
    * @param frozenBelow rows with a smaller id are in segments or gone; replay does not add them
+   * @param pendingColumns those that the segments must keep although the catalog lacks them; null
+   *     for none
    */
-  public record TableFiles(long tableId, long frozenBelow, List<SegmentFiles> segments) {
+  public record TableFiles(
+      long tableId,
+      long frozenBelow,
+      List<SegmentFiles> segments,
+      @Nullable List<PendingColumn> pendingColumns) {
     public TableFiles {
       segments = List.copyOf(segments);
+      pendingColumns =
+          pendingColumns == null || pendingColumns.isEmpty() ? null : List.copyOf(pendingColumns);
+    }
+
+    /** A table without pending columns. */
+    public TableFiles(long tableId, long frozenBelow, List<SegmentFiles> segments) {
+      this(tableId, frozenBelow, segments, null);
     }
   }
 

@@ -94,7 +94,8 @@ public final class ManifestFile {
     Map<String, Object> body = RecordJson.toJson(manifest);
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("format", FORMAT);
-    json.put("formatVersion", versionOf(manifest.catalog()));
+    boolean pending = manifest.tables().stream().anyMatch(table -> table.pendingColumns() != null);
+    json.put("formatVersion", pending ? FORMAT_VERSION : versionOf(manifest.catalog()));
     json.put("crc32c", JsonText.checksum(body));
     json.put("manifest", body);
     DurableFiles.replace(

@@ -23,6 +23,7 @@ import io.phenixdb.storage.text.TextLanguage;
 import io.phenixdb.storage.text.TextQuery;
 import io.phenixdb.storage.text.TextScorer;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.ChangePart;
 import io.phenixdb.storage.transaction.CommitParty;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.vector.BatchFilter;
@@ -48,6 +49,7 @@ public final class StorageProtocol {
           ConstraintRows.class,
           ConstraintRows.KeyLookup.class,
           CommitParty.class,
+          ChangePart.class,
           VectorReader.class,
           RemoteCursor.Pages.class,
           PagedCursor.Pages.class,

@@ -22,6 +22,12 @@ public record ScanRequest(
   /** Reads every block. */
   public static final int ALL_BLOCKS = Integer.MAX_VALUE;
 
+  /**
+   * As the first row id: the rows that the running schema change has yet to process. Each shard
+   * knows where its own begin.
+   */
+  public static final long UNPROCESSED = Long.MIN_VALUE;
+
   /** Pseudo-column: the row id, a BIGINT. */
   public static final int ROW_ID = -1;
 

@@ -91,6 +91,11 @@ public final class ReplicatedLog implements CommitLog {
     return true;
   }
 
+  @Override
+  public boolean isReadWith(int revision) {
+    return shared.allNodesHave(revision);
+  }
+
   /**
    * Appends outside of commits.
    *

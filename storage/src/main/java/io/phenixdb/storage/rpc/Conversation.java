@@ -96,10 +96,14 @@ public final class Conversation implements AutoCloseable {
     return peerStatus & ((1L << REVISION_SHIFT) - 1);
   }
 
-  /** Until the other side has sent a call or reply, it counts as revision 0. */
+  /** The revision of the other side. It counts as 0 until that has sent a call or reply. */
+  public int peerRevision() {
+    return (int) (peerStatus >>> REVISION_SHIFT);
+  }
+
   private boolean peerHas(Method method) {
     return !(method.getAnnotation(Since.class) instanceof Since since)
-        || since.value() <= peerStatus >>> REVISION_SHIFT;
+        || since.value() <= peerRevision();
   }
 
   /** Whether calls fail, because it was closed or the connection was lost. */

@@ -3,16 +3,18 @@ package io.phenixdb.storage.shard;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.transaction.BranchOperations;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ChangedKeys;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -101,16 +103,29 @@ record ReplicatedWrites(Branches branches, Router router) {
   }
 
   private void releaseCopies(Batch keys, boolean removesKeys) {
-    for (int shard : router.others().toArray()) {
-      BranchOperations branch = branches.consult(shard);
-      long[] rowIds = branch.rows().lookup(table(), primaryKey()).find(keys);
-      for (int row = 0; row < rowIds.length; row++) {
-        if (rowIds[row] == 0) {
-          throw missingCopy(keys, row, shard);
-        }
+    router
+        .others()
+        .forEach(shard ->
+            branches.consult(shard).release(table(), findCopies(keys, shard), removesKeys));
+  }
+
+  /** The ids of the copies of some visible rows, by shard. */
+  Map<Integer, long[]> copiesOf(long[] rowIds) {
+    Batch keys = Batches.peek(original(), rowIds, Batches.ordinals(primaryKey()));
+    return router
+        .others()
+        .boxed()
+        .collect(Collectors.toMap(shard -> shard, shard -> findCopies(keys, shard)));
+  }
+
+  private long[] findCopies(Batch keys, int shard) {
+    long[] rowIds = branches.consult(shard).rows().lookup(table(), primaryKey()).find(keys);
+    for (int row = 0; row < rowIds.length; row++) {
+      if (rowIds[row] == 0) {
+        throw missingCopy(keys, row, shard);
       }
-      branch.release(table(), rowIds, removesKeys);
     }
+    return rowIds;
   }
 
   private DatabaseException missingCopy(Batch keys, int row, int shard) {

@@ -37,7 +37,10 @@ final class ShardedScan implements BatchCursor {
         request.maxBlocks() == ScanRequest.ALL_BLOCKS
             ? ScanRequest.ALL_BLOCKS
             : Math.ceilDiv(request.maxBlocks(), shards);
-    long firstRowId = Math.max(1, request.firstRowId() - ((long) shard << ShardRowIds.SHIFT));
+    long firstRowId =
+        request.firstRowId() == ScanRequest.UNPROCESSED
+            ? ScanRequest.UNPROCESSED
+            : Math.max(1, request.firstRowId() - ((long) shard << ShardRowIds.SHIFT));
     return new ScanRequest(
         request.columns(), request.ranges(), request.tiers(), blocks, firstRowId);
   }

@@ -24,6 +24,7 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
@@ -40,6 +41,7 @@ import io.phenixdb.storage.read.VectorReader;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.ChangePart;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.ShardAccess;
 import java.util.Arrays;
@@ -127,7 +129,8 @@ final class ShardedTransaction implements Transaction {
   @Override
   public @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
     Router router = forReading(table);
-    if (!areLocal(router.shardsOf(request.ranges()))) {
+    if (request.firstRowId() == ScanRequest.UNPROCESSED
+        || !areLocal(router.shardsOf(request.ranges()))) {
       return null;
     }
     if (router.isAtHome()) {
@@ -221,7 +224,15 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void change(CatalogChange change) {
-    writes.change(change);
+    writes.changeCatalog(() -> branches.change(change));
+  }
+
+  @Override
+  public SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
+    LocalBranch home = branches.beginOnAll(catalog().sharding().map());
+    return branches.begun().stream().allMatch(branch -> branch.revision() >= ChangePart.REVISION)
+        ? home.coordinateChange(new ShardedChange(this, writes, access), branches.begun(), watcher)
+        : this::change;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.phenixdb.storage.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -60,9 +59,9 @@ record ShardedWrites(Branches branches, Routing routing) {
   /**
    * Changes the catalog, and gives the replicated tables to the shards that lack them afterwards.
    */
-  void change(CatalogChange change) {
+  void changeCatalog(Runnable change) {
     Sharding before = branches.catalog().sharding();
-    branches.change(change);
+    change.run();
     Sharding after = branches.catalog().sharding();
     for (Distribution distribution : after.distributions()) {
       int copies = before.of(distribution.tableId()) == null ? 0 : before.map().count();

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -210,6 +212,11 @@ public final class DatabaseState {
    */
   public void startFollowing(IndexFollowers.SavedIndexes saved) {
     following = true;
+    if (!log.isShared()) { // In a cluster, the leader may still commit them.
+      for (TableDefinition table : published.catalog().storedTables()) {
+        requireNonNull(table(table.id())).columns().abandonPending(table);
+      }
+    }
     keepForOtherNodes(published.timestamp(), published.catalog());
     // What has ended by now is not given to them, so they need not be told that it is dead.
     tables.values().forEach(store -> store.purge(published.timestamp()));
@@ -307,7 +314,7 @@ public final class DatabaseState {
   private void patch(ColumnPatch patch) {
     // If the column is never committed, no other one may find its values.
     long known = nextObjectId;
-    nextObjectId = Math.max(known, patch.columnId() + 1L);
+    nextObjectId = Math.max(known, patch.column().id() + 1L);
     if (tables.get(patch.tableId()) instanceof TableStore store) {
       store.columns().add(patch);
     }
@@ -358,7 +365,7 @@ public final class DatabaseState {
         TableStore store = tables.computeIfAbsent(id, this::newStore);
         // As whoever logged the change did: rows of one chunk have the same columns.
         var unused = store.alignRowIds();
-        if (before.table(id) instanceof TableDefinition old) {
+        if (before.table(id) instanceof TableDefinition old && !old.equals(table)) {
           store.columns().altered(old, table, timestamp);
         }
         List<StoredIndex> built = ready.ofTables().get(id);

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.indexing.DerivedIndex;
@@ -19,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +58,12 @@ public final class IndexBuilds implements AutoCloseable {
       this.plan = plan;
     }
 
-    void advance(Watermark to, RowProgress progress) {
+    void advance(Watermark to, LongConsumer read) {
       if (index == null) {
-        index = state.followers().build(plan, to.timestamp(), progress::read);
+        index = state.followers().build(plan, to.timestamp(), read);
         state.followers().setPending(index, true);
       } else {
-        state.followers().catchUp(index, plan, reached, to, progress::read);
+        state.followers().catchUp(index, plan, reached, to, read);
       }
       reached = to;
     }
@@ -165,18 +166,16 @@ public final class IndexBuilds implements AutoCloseable {
   }
 
   /**
-   * Announces the rows of the indexes that are not begun. Call it before taking their first
-   * watermark.
+   * Counts the rows of the indexes that are not begun. Call it before taking their first watermark.
    */
-  public void start(RowProgress progress) {
+  public long start() {
     if (pin == null && !tableIds().isEmpty()) {
       pin = state.snapshots().pin(() -> state.published().timestamp());
     }
-    forEachEager(
-        (tableId, index) -> progress.expect(begun.contains(index) ? 0 : state.liveRows(tableId)));
-    derived
-        .values()
-        .forEach(build -> progress.expect(build.index == null ? liveRows(build.plan) : 0));
+    LongAdder rows = new LongAdder();
+    forEachEager((tableId, index) -> rows.add(begun.contains(index) ? 0 : state.liveRows(tableId)));
+    derived.values().forEach(build -> rows.add(build.index == null ? liveRows(build.plan) : 0));
+    return rows.sum();
   }
 
   /**
@@ -185,15 +184,15 @@ public final class IndexBuilds implements AutoCloseable {
    *
    * @throws DatabaseException 53200; after any failure all indexes are gone
    */
-  public void advance(Watermark to, RowProgress progress) {
+  public void advance(Watermark to, LongConsumer read) {
     boolean done = false;
     try {
       forEachEager((tableId, index) -> {
         index.limitTo(to.below(tableId));
-        index.build(progress::read);
+        index.build(read);
         begun.add(index);
       });
-      derived.values().forEach(build -> build.advance(to, progress));
+      derived.values().forEach(build -> build.advance(to, read));
       done = true;
     } catch (OutOfMemoryError e) {
       throw new DatabaseException(
@@ -226,7 +225,7 @@ public final class IndexBuilds implements AutoCloseable {
     CatalogVersion before = state.published().catalog();
     Map<Long, List<StoredIndex>> ofTables = planKeys(before, after);
     planDerived(before, after);
-    advance(state.watermark(tableIds()), new RowProgress(SchemaChange.Watcher.NONE));
+    advance(state.watermark(tableIds()), _ -> {});
     removeLimits();
     Map<Long, DerivedIndex> built = new HashMap<>();
     derived.forEach((id, build) -> built.put(id, build.handOver()));

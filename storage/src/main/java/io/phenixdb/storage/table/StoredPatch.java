@@ -34,7 +34,7 @@ final class StoredPatch {
   }
 
   int columnId() {
-    return content.columnId();
+    return content.column().id();
   }
 
   int meanBytes() {

@@ -3,6 +3,7 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.ColumnPatch;
+import io.phenixdb.storage.effects.PendingColumn;
 import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.segment.Segment;
 import java.io.IOException;
@@ -37,6 +38,7 @@ public final class TableColumns {
   private final List<StoredPatch> inHeap = new ArrayList<>(0);
   private long heapBytes;
   private volatile boolean everPatched;
+  private volatile long alteredAt;
 
   /**
    * The patches that the segments which are being written may lack; null while none are written.
@@ -50,9 +52,30 @@ public final class TableColumns {
     this.store = store;
   }
 
-  /** Keeps a column that is about to get patches, until it is dropped or {@link #abandon}ed. */
-  public synchronized void keep(ColumnDefinition column) {
-    kept.put(column.id(), new Kept(column, Long.MAX_VALUE));
+  /**
+   * Keeps a column that has patches, until it is {@link #abandon}ed or the table is altered without
+   * it.
+   */
+  public synchronized void keep(PendingColumn column) {
+    kept.put(column.id(), new Kept(column.definition(), Long.MAX_VALUE));
+  }
+
+  /** The columns with patches that a definition does not have yet. */
+  public synchronized List<PendingColumn> pending(TableDefinition table) {
+    return kept.values().stream()
+        .filter(each -> each.until == Long.MAX_VALUE && table.ordinalOf(each.column.id()) < 0)
+        .map(each -> PendingColumn.of(each.column))
+        .toList();
+  }
+
+  /** Gives up all columns that are {@link #pending}. */
+  public synchronized void abandonPending(TableDefinition table) {
+    pending(table).forEach(column -> abandon(column.id()));
+  }
+
+  /** The last commit since opening that changed the table's definition, or 0. */
+  public long alteredAt() {
+    return alteredAt;
   }
 
   /** Gives up a column that was never committed. */
@@ -60,8 +83,13 @@ public final class TableColumns {
     kept.remove(columnId);
   }
 
-  /** Keeps the columns that a commit drops for the snapshots before it. */
+  /**
+   * Keeps the columns that a commit drops for the snapshots before it. Only one transaction at a
+   * time alters a table, so pending columns that it does not add were rolled back.
+   */
   public synchronized void altered(TableDefinition before, TableDefinition after, long timestamp) {
+    alteredAt = timestamp;
+    abandonPending(after);
     for (ColumnDefinition column : before.columns()) {
       if (after.ordinalOf(column.id()) < 0) {
         kept.put(column.id(), new Kept(column, timestamp));
@@ -79,6 +107,10 @@ public final class TableColumns {
 
   /** Applies a patch. Rows that are gone are skipped. Writer only. */
   public synchronized void add(ColumnPatch content) {
+    keep(content.column());
+    if (content.rowIds().length == 0) {
+      return;
+    }
     StoredPatch patch = new StoredPatch(content);
     attach(patch, store.contents());
     everPatched = true;

@@ -1,18 +1,19 @@
 package io.phenixdb.storage.transaction;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.ColumnPatch;
+import io.phenixdb.storage.effects.PendingColumn;
 import io.phenixdb.storage.engine.SchemaChange;
+import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.state.RowProgress;
 import io.phenixdb.storage.state.Watermark;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -20,57 +21,68 @@ import java.util.stream.IntStream;
  * columns that it computes. Confined to the transaction's thread.
  */
 final class Backfill {
-  private final EngineTransaction transaction;
+  private final ChangeScope scope;
+  private final List<ChangePart> parts;
   private final TableDefinition table;
   private final List<ColumnDefinition> filled;
   private final SchemaChange.RowPass pass;
-  private final PatchWriter patches;
 
-  /** The first run includes the transaction's own rows, whose ids are negative. */
-  private long nextRowId = Long.MIN_VALUE;
+  /** By shard. They are 0 for the first run, which includes the transaction's own rows. */
+  private final long[] nextRowIds;
 
   Backfill(
-      EngineTransaction transaction,
+      ChangeScope scope,
+      List<ChangePart> parts,
       TableDefinition table,
       List<ColumnDefinition> filled,
       SchemaChange.RowPass pass) {
-    this.transaction = transaction;
+    this.scope = scope;
+    this.parts = parts;
     this.table = table;
     this.filled = filled;
     this.pass = pass;
-    this.patches = new PatchWriter(transaction);
+    this.nextRowIds = new long[parts.size()];
   }
 
-  /**
-   * Processes the new rows that the transaction's snapshot sees.
-   *
-   * @param reached a watermark that is not later than that snapshot
-   */
-  void run(Watermark reached, RowProgress progress) {
-    // The pass ends under a lock, so what it reads is no part of a serializable read set.
-    TableReads earlier = transaction.reads().remove(table.id());
-    try {
-      pass.run(
-          nextRowId,
-          (rowIds, rows) -> {
-            if (!filled.isEmpty()) {
-              store(rowIds, rows);
-              progress.read(rows.size());
-            }
-          });
-    } finally {
-      transaction.reads().compute(table.id(), (_, _) -> earlier);
+  /** Processes the new rows that the transaction's snapshot sees. */
+  void run(RowProgress progress) {
+    for (int shard = 0; shard < parts.size(); shard++) {
+      parts.get(shard).beginPass(table.id(), nextRowIds[shard]);
+      advance(shard, 1);
     }
-    patches.flush();
+    try {
+      pass.run((rowIds, rows) -> {
+        if (!filled.isEmpty()) {
+          store(rowIds, rows, progress);
+        }
+      });
+    } finally {
+      parts.forEach(part -> part.endPass(table.id()));
+    }
+    parts.forEach(ChangePart::flushPatches);
     progress.read(0);
-    nextRowId = Math.max(nextRowId, reached.below(table.id()));
   }
 
-  /** Splits rows into runs of own ones, and of committed ones with ascending ids. */
-  private void store(long[] rowIds, Batch rows) {
+  /** Notes that the last run has seen all rows below the watermark of each shard. */
+  void continueAt(List<Watermark> reached) {
+    for (int shard = 0; shard < parts.size(); shard++) {
+      advance(shard, reached.get(shard).below(table.id()));
+    }
+  }
+
+  private void advance(int shard, long rowId) {
+    nextRowIds[shard] = Math.max(nextRowIds[shard], rowId);
+  }
+
+  /** Splits rows into runs of own ones, and of committed ones of one shard. */
+  private void store(long[] rowIds, Batch rows, RowProgress progress) {
     for (int from = 0, to = 1; from < rowIds.length; from = to++) {
       boolean own = rowIds[from] < 0;
-      while (to < rowIds.length && (own ? rowIds[to] < 0 : rowIds[to] > rowIds[to - 1])) {
+      int shard = ShardRowIds.shard(rowIds[from]);
+      while (to < rowIds.length
+          && (own
+              ? rowIds[to] < 0
+              : rowIds[to] > rowIds[to - 1] && ShardRowIds.shard(rowIds[to]) == shard)) {
         to++;
       }
       long[] ids = Arrays.copyOfRange(rowIds, from, to);
@@ -79,20 +91,37 @@ final class Backfill {
               ? rows
               : rows.select(IntStream.range(from, to).toArray(), ids.length);
       if (own) {
-        var _ = transaction.update(table, ids, run, new BitSet()); // New keys are validated later.
+        var _ =
+            scope
+                .transaction()
+                .update(table, ids, run, new BitSet()); // New keys are validated later.
+        progress.read(ids.length);
       } else {
-        patch(ids, run);
+        Arrays.setAll(ids, row -> ShardRowIds.local(ids[row]));
+        patch(shard, ids, run);
+        Map<Integer, long[]> copies = scope.copiesOf(table, ids);
+        copies.forEach((other, copied) -> patchUnordered(other, copied, run));
+        progress.read(ids.length * (1L + copies.size()));
       }
     }
   }
 
-  private void patch(long[] rowIds, Batch rows) {
-    TableDefinition committed = requireNonNull(transaction.committedCatalog().table(table.id()));
+  private void patchUnordered(int shard, long[] rowIds, Batch rows) {
+    int[] order =
+        IntStream.range(0, rowIds.length)
+            .boxed()
+            .sorted(Comparator.comparingLong(row -> rowIds[row]))
+            .mapToInt(row -> row)
+            .toArray();
+    patch(shard, Arrays.stream(rowIds).sorted().toArray(), rows.select(order, order.length));
+  }
+
+  private void patch(int shard, long[] rowIds, Batch rows) {
     for (ColumnDefinition column : filled) {
       ColumnVector values = rows.column(table.ordinalOf(column.id()));
       RowChecks.check(table, column, values);
-      patches.add(ColumnPatch.of(committed, column.id(), rowIds, values));
+      parts.get(shard).patch(table.id(), PendingColumn.of(column), rowIds, values);
     }
-    nextRowId = Math.max(nextRowId, rowIds[rowIds.length - 1] + 1);
+    advance(shard, rowIds[rowIds.length - 1] + 1);
   }
 }

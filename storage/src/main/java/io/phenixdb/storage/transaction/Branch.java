@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.protocol.Since;
 
 /**
  * The part of a distributed transaction on one shard, in this process or on another node. Its row
@@ -22,6 +23,11 @@ public interface Branch {
 
   /** What it has done so far. Asking costs no message. */
   Status status();
+
+  /** The revision of the protocol that its node speaks. */
+  default int revision() {
+    return Since.CURRENT;
+  }
 
   /** Whether it was on another node, and has ended there. */
   default boolean isLost() {

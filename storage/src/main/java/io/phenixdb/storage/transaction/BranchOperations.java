@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.protocol.MethodId;
 import io.phenixdb.storage.protocol.Since;
 import io.phenixdb.storage.read.TableReader;
@@ -88,7 +89,22 @@ public interface BranchOperations {
   @MethodId(-1246597925)
   void startAgain(Snapshot snapshot);
 
-  /** Takes over a catalog change that shard 0 has checked. */
+  /**
+   * Begins this shard's part of a schema change. Like visits, it needs {@link ChangePart#REVISION}.
+   */
+  @MethodId(1400)
+  ChangePart beginChange();
+
+  /** Reads the committed rows of a newer snapshot until {@link #endVisit}. */
+  @MethodId(1401)
+  void beginVisit(Snapshot newer);
+
+  /** Returns to its own snapshot, if it has left it. */
+  @Pipelined
+  @MethodId(1402)
+  void endVisit();
+
+  /** Takes over a catalog change that shard 0 has checked, and locks its tables. */
   @MethodId(-1222636878)
   void adopt(CatalogChange change, long version);
 

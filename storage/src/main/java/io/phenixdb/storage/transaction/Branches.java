@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.Participant;
 import io.phenixdb.storage.engine.Transaction;
@@ -205,13 +206,20 @@ public final class Branches {
   }
 
   /**
-   * Takes an intention lock on shard 0 if this node leads it. A schema change locks that shard
-   * first, so the two cannot deadlock over the other shards.
+   * Takes an intention lock on shard 0 if this node leads it, or if {@link
+   * ShardAccess#orderWriters} has asked for that. A schema change locks that shard first, so the
+   * two cannot deadlock over the other shards.
    */
   public void lockAtHome(TableDefinition table, LockStrength ofRows) {
     if (system.sequencer().notLeading() == null && on(0) instanceof LocalBranch home) {
       home.local().checkWritable();
       home.local().schemaLocks().lockForRows(table, ofRows);
+    } else if (access.isOrdered()) {
+      home()
+          .lock(
+              table,
+              ofRows == LockStrength.EXCLUSIVE ? LockMode.ROW_EXCLUSIVE : LockMode.ROW_SHARE,
+              false);
     }
   }
 
@@ -249,18 +257,49 @@ public final class Branches {
    * @throws DatabaseException 25006 on a node that does not lead shard 0
    */
   public void change(CatalogChange change) {
+    LocalBranch home =
+        beginOnAll(
+            change instanceof CatalogChange.SetShardMap set
+                ? set.map()
+                : catalog().sharding().map());
+    home.transaction().change(change);
+    begun.stream()
+        .skip(1)
+        .forEach(branch -> branch.operations().adopt(change, catalog().version()));
+  }
+
+  /**
+   * Begins the branches for a catalog change, and returns that of shard 0. It fails like {@link
+   * #change}.
+   */
+  public LocalBranch beginOnAll(ShardMap map) {
     if (system.sequencer().notLeading() != null || !(on(0) instanceof LocalBranch home)) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
           "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes");
     }
-    ShardMap map =
-        change instanceof CatalogChange.SetShardMap set ? set.map() : catalog().sharding().map();
     beginOn(IntStream.rangeClosed(1, map.count()).toArray());
-    home.transaction().change(change);
-    begun.stream()
-        .skip(1)
-        .forEach(branch -> branch.operations().adopt(change, catalog().version()));
+    return home;
+  }
+
+  /**
+   * As {@link ChangeScope#readNewest}, with the validation of {@link #startStatement}. The catalog
+   * stays.
+   */
+  public void readNewest(Consumer<CatalogVersion> validation, Runnable work) {
+    DatabaseState.Published newest = access.snapshot(0);
+    validation.accept(newest.catalog());
+    DatabaseState.Published own = snapshot;
+    snapshot = new DatabaseState.Published(newest.timestamp(), own.catalog());
+    stack.save();
+    try {
+      begun.forEach(branch -> branch.operations().beginVisit(Snapshot.of(newest)));
+      work.run();
+    } finally {
+      stack.restore();
+      snapshot = own;
+      unlessLost(branch -> branch.operations().endVisit());
+    }
   }
 
   /**

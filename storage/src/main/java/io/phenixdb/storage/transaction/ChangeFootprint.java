@@ -36,18 +36,6 @@ final class ChangeFootprint {
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
   private final Map<Long, TableUse> tables = new TreeMap<>();
 
-  /**
-   * How a change needs a table.
-   *
-   * @param readsRows whether the snapshot of its statement must have all committed rows
-   */
-  record TableUse(LockMode mode, boolean readsRows) {
-    TableUse and(TableUse other) {
-      return new TableUse(
-          mode.compareTo(other.mode) >= 0 ? mode : other.mode, readsRows || other.readsRows);
-    }
-  }
-
   ChangeFootprint(CatalogChange change, CatalogVersion before, CatalogVersion after) {
     this.before = before;
     this.after = after;

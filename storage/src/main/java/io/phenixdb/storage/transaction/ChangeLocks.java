@@ -3,20 +3,28 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.transaction.ChangeFootprint.TableUse;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The locks that a schema change has not taken yet. Confined to the transaction's thread. */
 final class ChangeLocks {
 
+  private static final long FIRST_PATIENCE_MILLIS = 100;
+
+  private final ChangeScope scope;
   private final EngineTransaction transaction;
+  private final List<ChangePart> parts;
   private final Map<Long, TableUse> tables = new TreeMap<>();
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
 
-  ChangeLocks(EngineTransaction transaction) {
+  /** Locks for the parts of a change, of which the first belongs to {@code transaction}. */
+  ChangeLocks(ChangeScope scope, EngineTransaction transaction, List<ChangePart> parts) {
+    this.scope = scope;
+    this.parts = parts;
     this.transaction = transaction;
   }
 
@@ -57,26 +65,54 @@ final class ChangeLocks {
    * @param late asked once writers are locked out; if so, they may continue and the result is false
    */
   boolean takeUnless(BooleanSupplier late) {
-    if (transaction.scope() instanceof LocalScope
-        && tables.values().stream().anyMatch(use -> use.mode().blocksWriters())) {
-      int mark = transaction.markLocks();
-      transaction.schemaLocks().awaitTables(tables);
+    if (tables.values().stream().anyMatch(use -> use.mode().blocksWriters())) {
+      int mark = scope.transaction().markLocks();
+      awaitTables(mark);
       if (!objects.entrySet().stream()
           .allMatch(
               each -> transaction.locks().tryTakeWhole(each.getKey(), each.getValue().mode()))) {
-        transaction.releaseLocks(mark);
+        scope.transaction().releaseLocks(mark);
         takeObjects();
         return takeUnless(late);
       }
       if (late.getAsBoolean()) {
-        transaction.releaseLocks(mark);
+        scope.transaction().releaseLocks(mark);
         return false;
       }
     }
-    transaction.schemaLocks().lockTables(tables);
+    if (!tables.isEmpty()) {
+      parts.forEach(part -> part.lockTables(tables));
+    }
     tables.clear();
     takeObjects();
     return true;
+  }
+
+  /**
+   * In a cluster each shard has its own locks. It never waits long on one while it blocks the
+   * writers of another.
+   */
+  private void awaitTables(int mark) {
+    for (long patienceMillis = FIRST_PATIENCE_MILLIS; ; patienceMillis *= 2) {
+      parts.getFirst().awaitTables(tables);
+      ChangePart busy = firstBusy(patienceMillis);
+      if (busy == null) {
+        return;
+      }
+      scope.transaction().releaseLocks(mark);
+      scope.orderWriters();
+      busy.awaitTables(tables);
+      scope.transaction().releaseLocks(mark);
+    }
+  }
+
+  private @Nullable ChangePart firstBusy(long patienceMillis) {
+    for (ChangePart part : parts.subList(1, parts.size())) {
+      if (!part.tryTables(tables, patienceMillis)) {
+        return part;
+      }
+    }
+    return null;
   }
 
   private void takeObjects() {

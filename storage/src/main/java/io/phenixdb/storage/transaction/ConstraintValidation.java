@@ -1,12 +1,16 @@
 package io.phenixdb.storage.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
@@ -17,7 +21,7 @@ import io.phenixdb.storage.key.KeyRuns;
 import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.state.RowProgress;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.state.Watermark;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
@@ -28,15 +32,19 @@ import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
  * Checks new constraints against the rows that a transaction sees.
  *
+ * @param ofAllShards whether it checks the rows of the other shards too, which have no new indexes
+ *     then
  * @param since the constraints held at this point, so only later changes are checked
  */
-record ConstraintValidation(EngineTransaction transaction, Watermark since, RowProgress progress) {
+record ConstraintValidation(
+    EngineTransaction transaction, boolean ofAllShards, Watermark since, LongConsumer read) {
   private static final int FETCHED_ROWS = 2_048;
 
   /** Raises 23502, 23503, 23505 or 23P01 unless a constraint holds. */
@@ -45,7 +53,9 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
       case NewConstraint.NotNull(TableDefinition table, int ordinal) ->
           checkNotNull(table, ordinal);
       case NewConstraint.Unique(TableDefinition table, KeyDefinition key) -> {
-        if (transaction.scope() instanceof LocalScope) {
+        if (ofAllShards) {
+          checkUniqueInMemory(table, key);
+        } else if (transaction.scope().isColocated(table, key.columns())) {
           checkUnique(table, key);
         } else {
           checkUniqueAcrossShards(table, key);
@@ -54,7 +64,21 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
       case NewConstraint.Exclusion(TableDefinition table, IndexDefinition index) -> {
         LongStream.Builder all = LongStream.builder();
         scan(table, List.of(), (rowIds, _) -> Arrays.stream(rowIds).forEach(all));
-        Exclusions.checkRows(transaction, table, index, all.build().toArray());
+        ConstraintScope scope =
+            scopeOf(
+                table,
+                requireNonNull(index.constraint()).columns(index, IndexConstraint.Operator.EQUAL));
+        Exclusions.checkRows(scope, table, index, all.build().map(scope::rowId).toArray());
+      }
+      case NewConstraint.Period(TableDefinition table, ValidTime.Key key) -> {
+        ConstraintScope scope =
+            scopeOf(table, key.columnIds().stream().map(table::ordinalOf).toList());
+        scan(
+            table,
+            List.of(),
+            (rowIds, _) ->
+                PeriodKeys.checkRows(
+                    scope, table, key, Arrays.stream(rowIds).map(scope::rowId).toArray()));
       }
       case NewConstraint.ForeignKey(Reference reference) -> {
         KeyLookup parents = reference.parents(transaction.scope());
@@ -65,6 +89,10 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
         checkEndedParents(reference, parents);
       }
     }
+  }
+
+  private ConstraintScope scopeOf(TableDefinition table, List<Integer> equal) {
+    return ofAllShards ? transaction.scope() : transaction.scopeOf(table, equal);
   }
 
   private boolean isFirst() {
@@ -79,8 +107,12 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
             .toArray();
     int[] values = IntStream.range(0, ordinals.size()).toArray();
     ScanRequest request = ScanRequest.of(columns).from(since.below(table.id()));
-    try (BatchCursor cursor =
-        transaction.scope().rows().reader(table).scan(request, new ScanStatistics())) {
+    if (transaction.scope().isCopy(table)) {
+      return;
+    }
+    TableReader reader =
+        ofAllShards ? transaction.scope().rows().reader(table) : transaction.reader(table);
+    try (BatchCursor cursor = reader.scan(request, new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         long[] rowIds =
             Arrays.copyOf(((LongColumn) batch.column(values.length)).values(), batch.size());
@@ -88,7 +120,7 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
           return;
         } // Own rows come last, and have not changed.
         consumer.accept(rowIds, batch.project(values));
-        progress.read(batch.size());
+        read.accept(batch.size());
       }
     }
   }
@@ -142,6 +174,21 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
   }
 
   private void checkUniqueAcrossShards(TableDefinition table, KeyDefinition key) {
+    KeyLookup lookup = transaction.scope().rows().lookup(table, key.columns());
+    scan(
+        table,
+        key.columns(),
+        (_, batch) -> {
+          long[][] holders = lookup.findAll(batch);
+          for (int row = 0; row < holders.length; row++) {
+            if (holders[row].length > 1) {
+              throw UniqueKeys.violation(table, key, TransactionReader.columns(batch), row);
+            }
+          }
+        });
+  }
+
+  private void checkUniqueInMemory(TableDefinition table, KeyDefinition key) {
     HashIndex seen = new HashIndex(new IndexColumns(table, key.columns()).types());
     KeyEncoder encoder = new KeyEncoder();
     scan(
@@ -161,7 +208,7 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
   /** Rows that were checked before may have lost their parents since. */
   private void checkEndedParents(Reference reference, KeyLookup parents) {
     TableStore store = transaction.system().state().table(reference.parent().id());
-    if (isFirst() || store == null) {
+    if (isFirst() || store == null || transaction.scope().isCopy(reference.parent())) {
       return;
     }
     TransactionReader reader = transaction.reader(reference.parent());
@@ -174,13 +221,14 @@ record ConstraintValidation(EngineTransaction transaction, Watermark since, RowP
               Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + FETCHED_ROWS));
           Batch keys = reader.peek(some, some.length, ordinals, new ScanStatistics());
           long[] holders = parents.find(reference.inParentOrder(keys));
-          for (int row = 0; row < some.length; row++) {
-            if (holders[row] == 0
-                && children.findAll(keys.select(new int[] {row}, 1))[0].length > 0) {
-              throw reference.missing(TransactionReader.columns(keys), row);
+          int[] gone = IntStream.range(0, some.length).filter(row -> holders[row] == 0).toArray();
+          long[][] orphans = children.findAll(keys.select(gone, gone.length));
+          for (int i = 0; i < gone.length; i++) {
+            if (orphans[i].length > 0) {
+              throw reference.missing(TransactionReader.columns(keys), gone[i]);
             }
           }
-          progress.read(0);
+          read.accept(0);
         }
       }
     }

@@ -606,13 +606,13 @@ final class EngineTransaction implements Transaction {
     if (branch) {
       definitions().changeWithShards(change);
     } else {
-      new OnlineChange(this, SchemaChange.Watcher.NONE).runAlone(change);
+      new UnshardedChange(this).begin(SchemaChange.Watcher.NONE).runAlone(change);
     }
   }
 
   @Override
   public SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
-    return new OnlineChange(this, watcher);
+    return new UnshardedChange(this).begin(watcher);
   }
 
   PendingDefinitions definitions() {
@@ -628,12 +628,6 @@ final class EngineTransaction implements Transaction {
     return index != null || definitions == null
         ? index
         : definitions.newIndex(store.tableId(), columns);
-  }
-
-  /** Reads the rows of a newer snapshot, and returns to its own. */
-  void readAt(long timestamp, Runnable work) {
-    snapshot.visit(timestamp, work);
-    readers.clear();
   }
 
   /** Takes over a change of the catalog that has been checked. */

@@ -172,9 +172,9 @@ final class Exclusions {
 
   /** Checks some rows of a table against a new constraint. */
   static void checkRows(
-      EngineTransaction transaction, TableDefinition table, IndexDefinition index, long[] rowIds) {
-    Visible rows = new Visible(transaction.scope(), table);
-    new ExclusionCheck(transaction.scope().rows().reader(table), index).check(rowIds, rows);
+      ConstraintScope scope, TableDefinition table, IndexDefinition index, long[] rowIds) {
+    Visible rows = new Visible(scope, table);
+    new ExclusionCheck(scope.rows().reader(table), index).check(rowIds, rows);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */

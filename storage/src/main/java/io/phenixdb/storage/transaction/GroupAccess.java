@@ -37,7 +37,8 @@ final class GroupAccess implements ShardAccess {
             group.member(shard).system,
             start,
             snapshots,
-            new LocalBranch.Owner(transaction.id(), new TransactionLocks(locks, shard)));
+            new LocalBranch.Owner(
+                transaction.id(), new TransactionLocks(locks, shard), group::nextTimestamp));
     branch.setScope(transaction.scope(shard));
     return branch;
   }

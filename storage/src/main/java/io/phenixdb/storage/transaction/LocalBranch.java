@@ -13,6 +13,7 @@ import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.read.TableReader;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   private final SnapshotSource snapshots;
   private final SnapshotRegistry.Pin pin;
   private final EngineTransaction local;
+  private final LongSupplier timestamps;
   private List<TableEffects> committed = List.of();
   private boolean waitsTimed;
 
@@ -42,8 +45,10 @@ public final class LocalBranch implements Branch, BranchOperations {
     CatalogVersion await(Snapshot snapshot);
   }
 
-  /** The id that a branch logs, and the locks that it takes. */
-  record Owner(long id, TransactionLocks locks) {}
+  /**
+   * The id that a branch logs, the locks that it takes, and the timestamps of its column patches.
+   */
+  record Owner(long id, TransactionLocks locks, LongSupplier timestamps) {}
 
   /** Begins a branch that locks in its own shard's lock table. The caller ends it. */
   public LocalBranch(int shard, TransactionSystem system, Start start, SnapshotSource snapshots) {
@@ -52,13 +57,17 @@ public final class LocalBranch implements Branch, BranchOperations {
         system,
         start,
         snapshots,
-        new Owner(system.ids().next(), new TransactionLocks(system.locks())));
+        new Owner(
+            system.ids().next(),
+            new TransactionLocks(system.locks()),
+            () -> system.sequencer().timestamps().next()));
   }
 
   LocalBranch(
       int shard, TransactionSystem system, Start start, SnapshotSource snapshots, Owner owner) {
     this.shard = shard;
     this.snapshots = snapshots;
+    this.timestamps = owner.timestamps();
     this.pin = system.state().snapshots().pin(start.snapshot()::timestamp);
     try {
       EngineTransaction.Options options =
@@ -178,6 +187,32 @@ public final class LocalBranch implements Branch, BranchOperations {
     CatalogVersion catalog = snapshots.await(snapshot);
     pin.moveTo(snapshot.timestamp());
     local.startAgain(catalog);
+  }
+
+  /** Begins a schema change of all branches, of which this is the first. */
+  public SchemaChange coordinateChange(
+      ChangeScope scope, List<Branch> all, SchemaChange.Watcher watcher) {
+    return new OnlineChange(
+        scope,
+        new LocalChange(local, timestamps),
+        all.stream().skip(1).map(branch -> branch.operations().beginChange()).toList(),
+        watcher);
+  }
+
+  @Override
+  public ChangePart beginChange() {
+    return new LocalChange(local, timestamps);
+  }
+
+  @Override
+  public void beginVisit(Snapshot newer) {
+    var _ = snapshots.await(newer);
+    local.snapshot().beginVisit(newer.timestamp());
+  }
+
+  @Override
+  public void endVisit() {
+    local.snapshot().endVisit();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ sealed interface NewConstraint {
 
   /** Also a deferrable key. */
   record Exclusion(TableDefinition table, IndexDefinition index) implements NewConstraint {}
+
+  /** A key WITHOUT OVERLAPS. */
+  record Period(TableDefinition table, ValidTime.Key key) implements NewConstraint {}
 
   record ForeignKey(Reference reference) implements NewConstraint {
     @Override
@@ -66,6 +70,11 @@ sealed interface NewConstraint {
         added.add(new Unique(table, key));
       }
     }
+    for (ValidTime.Key key : periodKeys(table)) {
+      if (periodKeys(old).stream().noneMatch(known -> known.columnIds().equals(key.columnIds()))) {
+        added.add(new Period(table, key));
+      }
+    }
     for (Reference reference : ForeignKeys.of(after, table)) {
       if (!reference.key().notValid()
           && ForeignKeys.of(before, old).stream().noneMatch(known -> implies(known, reference))) {
@@ -73,6 +82,10 @@ sealed interface NewConstraint {
       }
     }
     return added;
+  }
+
+  private static List<ValidTime.Key> periodKeys(TableDefinition table) {
+    return table.validTime() == null ? List.of() : table.validTime().keys();
   }
 
   private static boolean implies(Reference known, Reference added) {

@@ -5,24 +5,34 @@ import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.EffectsCodec;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.state.QuorumWait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Stores the values of new columns for committed rows, in small commits of their own. Nobody else
  * reads them until the columns are committed. Confined to the transaction's thread.
  */
 final class PatchWriter {
+  /** The first revision of the protocol whose nodes can apply patches. */
+  static final int REVISION = 1;
+
   private static final int COMMIT_BYTES = 1 << 20;
 
   private final EngineTransaction transaction;
+  private final LongSupplier timestamps;
   private final List<ColumnPatch> pending = new ArrayList<>();
   private long pendingBytes;
 
-  PatchWriter(EngineTransaction transaction) {
+  /** A writer that draws its commit timestamps while it holds the lock of the sequencer. */
+  PatchWriter(EngineTransaction transaction, LongSupplier timestamps) {
     this.transaction = transaction;
+    this.timestamps = timestamps;
   }
 
   /** Adds a patch; all must be of one table. */
@@ -36,6 +46,10 @@ final class PatchWriter {
 
   /** Returns when all patches are logged and applied. */
   void flush() {
+    flush(transaction.durability());
+  }
+
+  void flush(Durability durability) {
     if (pending.isEmpty()) {
       return;
     }
@@ -43,25 +57,46 @@ final class PatchWriter {
     InFlight flight;
     sequencer.lock().lock();
     try {
-      flight = propose(sequencer);
+      flight = propose(sequencer, durability);
     } finally {
       sequencer.lock().unlock();
     }
-    sequencer.await(flight, CommitWait.SLEEPING);
+    await(sequencer, flight);
     pending.clear();
     pendingBytes = 0;
   }
 
-  private InFlight propose(CommitSequencer sequencer) {
+  /** Whatever becomes of a patch at a failover, the transaction has not committed. */
+  private static void await(CommitSequencer sequencer, InFlight flight) {
+    boolean shared = sequencer.log().isShared();
+    if (shared) {
+      QuorumWait.await(flight.told, "the log to store a new column");
+    }
+    try {
+      sequencer.await(flight, CommitWait.SLEEPING);
+    } catch (DatabaseException e) {
+      boolean deposed =
+          e.state() == SqlState.READ_ONLY_TRANSACTION
+              || e.state() == SqlState.TRANSACTION_RESOLUTION_UNKNOWN;
+      throw shared && deposed
+          ? new DatabaseException(
+              SqlState.SERIALIZATION_FAILURE,
+              "the leader has changed during the schema change; run the transaction again",
+              e)
+          : e;
+    }
+  }
+
+  private InFlight propose(CommitSequencer sequencer, Durability durability) {
     TransactionSystem system = transaction.system();
     var _ = sequencer.validator(); // Fails if the sequencer is broken.
-    system.requireUnsharded();
+
     DatabaseState state = system.state();
-    long id = system.ids().next();
+
     CommitEffects effects =
         new CommitEffects(
-            id,
-            sequencer.nextTimestamp(id, false),
+            system.ids().next(),
+            timestamps.getAsLong(),
             state.published().catalog().version(),
             List.of(),
             List.of(),
@@ -69,7 +104,7 @@ final class PatchWriter {
             pending);
     List<LogRecord> records =
         sequencer.log().keepsRecords() ? EffectsCodec.encode(effects) : List.of();
-    Durability durability = transaction.durability();
+
     InFlight flight =
         new InFlight(
             effects.commitTimestamp(),

@@ -2,7 +2,6 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.effects.CommitEffects;
@@ -16,6 +15,7 @@ import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +33,13 @@ final class PendingDefinitions {
   private final WriteSet writes;
   private final IndexBuilds indexes;
   private final List<Checked> checked = new ArrayList<>();
-  private final List<Filled> filled = new ArrayList<>();
+  private final Set<Filled> filled = new HashSet<>();
+  private volatile long firstUnprocessed;
 
   /** The rows of a table up to a timestamp fit the changes before a position of the write set. */
   private record Checked(long tableId, long timestamp, int position) {}
 
-  private record Filled(TableStore store, int columnId) {}
+  private record Filled(TableStore store, int columnId, long tableAlteredAt) {}
 
   PendingDefinitions(EngineTransaction transaction) {
     this.transaction = transaction;
@@ -50,20 +51,18 @@ final class PendingDefinitions {
   }
 
   /**
-   * Makes a change on shard 0. Shards have no common watermark, so it validates under its locks.
+   * Makes a change on shard 0 and validates it under its locks, which needs no {@link ChangePart}
+   * on the other shards.
    */
   void changeWithShards(CatalogChange change) {
     CatalogVersion before = writes.catalog();
     CatalogVersion after = before.apply(change, transaction.system().nextPrivateVersion());
-    ChangeLocks locks = new ChangeLocks(transaction);
-    locks.add(ChangeFootprint.withShards(change, before, after));
-    locks.take();
+    ChangeFootprint footprint = ChangeFootprint.withShards(change, before, after);
+    transaction.schemaLocks().lockTables(footprint.tables());
+    footprint.objects().forEach(transaction.schemaLocks()::lockObject);
     new CatalogChecks(transaction.system()).check(change, after);
     NewConstraint.of(change, before, after)
-        .forEach(
-            new ConstraintValidation(
-                    transaction, Watermark.START, new RowProgress(SchemaChange.Watcher.NONE))
-                ::check);
+        .forEach(new ConstraintValidation(transaction, true, Watermark.START, _ -> {})::check);
     adopt(change, after);
   }
 
@@ -83,10 +82,10 @@ final class PendingDefinitions {
     }
   }
 
-  /** The indexes that the catalog needs by now, ready to be built. */
-  IndexBuilds planIndexes(RowProgress progress) {
+  /** The indexes that the catalog needs by now. */
+  IndexBuilds planIndexes() {
     indexes.plan(writes.base(), writes.catalog());
-    indexes.start(progress);
+
     return indexes;
   }
 
@@ -94,18 +93,24 @@ final class PendingDefinitions {
     return indexes.find(tableId, columns);
   }
 
-  Watermark watermark(Set<Long> tableIds) {
+  private Watermark watermark(Set<Long> tableIds) {
     return transaction.system().sequencer().betweenApplies(() -> state.watermark(tableIds));
   }
 
-  /** Has checkpoints keep the values of new columns. */
-  void fills(TableDefinition table, List<ColumnDefinition> columns) {
-    if (state.table(table.id()) instanceof TableStore store) {
-      for (ColumnDefinition column : columns) {
-        store.columns().keep(column);
-        filled.add(new Filled(store, column.id()));
-      }
+  /** Notes a new column that gets patches. */
+  void fills(long tableId, int columnId) {
+    if (state.table(tableId) instanceof TableStore store) {
+      filled.add(new Filled(store, columnId, store.columns().alteredAt()));
     }
+  }
+
+  /** Says where the running {@link SchemaChange.RowPass} continues on this engine. */
+  void setFirstUnprocessed(long rowId) {
+    firstUnprocessed = rowId;
+  }
+
+  long firstUnprocessed() {
+    return firstUnprocessed;
   }
 
   /** Notes that some tables are filled and validated up to a timestamp. */
@@ -123,9 +128,10 @@ final class PendingDefinitions {
   /** Brings the new indexes up to date before the commit enters the sequencer. */
   void catchUp(CommitWait wait) {
     RowProgress progress = new RowProgress(wait::indexing);
-    Set<Long> tables = planIndexes(progress).tableIds();
+    Set<Long> tables = planIndexes().tableIds();
+    progress.expect(indexes.start());
     for (int round = 0; round < COMMIT_ROUNDS && !tables.isEmpty(); round++) {
-      indexes.advance(watermark(tables), progress);
+      indexes.advance(watermark(tables), progress::read);
     }
     indexes.removeLimits();
   }
@@ -142,12 +148,22 @@ final class PendingDefinitions {
         throw CommitValidator.conflict("the rows of a table that it alters");
       }
     }
+    for (Filled each : filled) {
+      if (each.store.columns().alteredAt() != each.tableAlteredAt
+          && writes.catalog().table(each.store.tableId()) instanceof TableDefinition table
+          && table.ordinalOf(each.columnId) >= 0) {
+        throw CommitValidator.conflict("table " + table.name());
+      }
+    }
     state.prepare(effects, indexes);
   }
 
   /** Releases what the transaction has not committed. */
   void end() {
     indexes.close();
+    if (transaction.system().sequencer().log().isShared()) {
+      return; // Its commit may be in doubt. The next change of the table gives up the columns.
+    }
     for (Filled each : filled) {
       TableDefinition table = state.published().catalog().table(each.store.tableId());
       if (table == null || table.ordinalOf(each.columnId) < 0) {

@@ -10,6 +10,7 @@ import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.key.KeyEncoder;
 import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowBlock;
@@ -90,13 +91,12 @@ final class PeriodKeys {
     int[] ordinals = ordinals(table, time, key);
     ConstraintScope scope = transaction.scopeOf(table, keyColumns(ordinals));
     KeyLookup lookup = scope.rows().lookup(table, keyColumns(ordinals));
-    int[] keyPositions = IntStream.range(0, ordinals.length - 2).toArray();
-    int[] period = Arrays.copyOfRange(ordinals, keyPositions.length, ordinals.length);
+
     long[] written = inserted.standingRowIds();
     for (int from = 0; from < written.length; from += CHECKED_ROWS) {
       long[] own = Arrays.copyOfRange(written, from, Math.min(written.length, from + CHECKED_ROWS));
       Batch rows = transaction.reader(table).fetch(own, own.length, ordinals, new ScanStatistics());
-      Batch keys = rows.project(keyPositions);
+      Batch keys = withoutPeriod(rows);
       boolean local = scope instanceof LocalScope;
       if (local) {
         lock(transaction, table, key, keyColumns(ordinals), rows);
@@ -106,23 +106,56 @@ final class PeriodKeys {
               ? latest(transaction, table, keyColumns(ordinals), keys)
               : lookup.findAll(keys);
 
-      long[] others =
-          Arrays.stream(sameKey).flatMapToLong(Arrays::stream).distinct().sorted().toArray();
-      Batch periods =
-          scope.rows().reader(table).fetch(others, others.length, period, new ScanStatistics());
-      ColumnVector[] values = TransactionReader.columns(rows);
-      for (int row = 0; row < own.length; row++) {
-        for (long other : sameKey[row]) {
-          if (other != scope.rowId(own[row])
-              && !ForeignKeys.anyNull(values, row)
-              && overlap(
-                  values,
-                  row,
-                  periods.column(0),
-                  periods.column(1),
-                  Arrays.binarySearch(others, other))) {
-            throw violation(table, key, TransactionReader.columns(keys.select(new int[] {row}, 1)));
-          }
+      requireApart(
+          scope.rows().reader(table),
+          key,
+          Arrays.stream(own).map(scope::rowId).toArray(),
+          rows,
+          sameKey);
+    }
+  }
+
+  /** Checks some rows of a scope against a new key. */
+  static void checkRows(
+      ConstraintScope scope, TableDefinition table, ValidTime.Key key, long[] rowIds) {
+    int[] ordinals = ordinals(table, Objects.requireNonNull(table.validTime()), key);
+    TableReader reader = scope.rows().reader(table);
+    KeyLookup lookup = scope.rows().lookup(table, keyColumns(ordinals));
+    for (int from = 0; from < rowIds.length; from += CHECKED_ROWS) {
+      long[] some = Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + CHECKED_ROWS));
+      Batch rows = reader.peek(some, some.length, ordinals, new ScanStatistics());
+      requireApart(reader, key, some, rows, lookup.findAll(withoutPeriod(rows)));
+    }
+  }
+
+  private static Batch withoutPeriod(Batch rows) {
+    return rows.project(IntStream.range(0, rows.width() - 2).toArray());
+  }
+
+  /** Compares each row, given as its key and period, with the others that have its key. */
+  private static void requireApart(
+      TableReader reader, ValidTime.Key key, long[] rowIds, Batch rows, long[][] sameKey) {
+    TableDefinition table = reader.table();
+    ValidTime time = Objects.requireNonNull(table.validTime());
+    int[] period = {table.ordinalOf(time.startColumnId()), table.ordinalOf(time.endColumnId())};
+    long[] others =
+        Arrays.stream(sameKey).flatMapToLong(Arrays::stream).distinct().sorted().toArray();
+    Batch periods = reader.fetch(others, others.length, period, new ScanStatistics());
+    ColumnVector[] values = TransactionReader.columns(rows);
+    for (int row = 0; row < rowIds.length; row++) {
+      for (long other : sameKey[row]) {
+        if (other != rowIds[row]
+            && !ForeignKeys.anyNull(values, row)
+            && overlap(
+                values,
+                row,
+                periods.column(0),
+                periods.column(1),
+                Arrays.binarySearch(others, other))) {
+          throw violation(
+              table,
+              key,
+              TransactionReader.columns(withoutPeriod(rows).select(new int[] {row}, 1)));
         }
       }
     }

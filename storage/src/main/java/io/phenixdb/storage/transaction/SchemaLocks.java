@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.lock.Claim;
@@ -80,7 +81,7 @@ final class SchemaLocks {
    * Locks the tables of a change. All are locked before any is checked, so that one repetition is
    * enough.
    */
-  void lockTables(Map<Long, ChangeFootprint.TableUse> tables) {
+  void lockTables(Map<Long, TableUse> tables) {
     awaitTables(tables);
     tables.forEach((tableId, use) -> {
       if (use.mode().blocksWriters()) {
@@ -92,7 +93,7 @@ final class SchemaLocks {
   }
 
   /** The same without the checks. */
-  void awaitTables(Map<Long, ChangeFootprint.TableUse> tables) {
+  void awaitTables(Map<Long, TableUse> tables) {
     Map<Claim, LockMode> modes = new LinkedHashMap<>();
     tables.forEach((tableId, use) -> modes.put(Claim.ofTable(tableId), use.mode()));
     transaction.locks().takeTables(modes);

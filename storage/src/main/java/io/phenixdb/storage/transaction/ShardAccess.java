@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.state.DatabaseState;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,6 +25,17 @@ public interface ShardAccess {
 
   /** As {@link Transaction#setCaller}. */
   void setCaller(Object caller, LockWait wait, boolean ofOneStatement);
+
+  /**
+   * Has the transactions that begin in the next seconds lock their tables on shard 0 first, on
+   * every node. A schema change can then lock the other shards without a deadlock.
+   */
+  default void orderWriters() {}
+
+  /** Whether this is such a transaction. */
+  default boolean isOrdered() {
+    return false;
+  }
 
   /** Whether shard 0 must take part in the commit, for the sake of its sequences. */
   boolean commitsSequences();

@@ -127,6 +127,11 @@ public final class ShardGroup implements ShardDirectory {
     return timestamp;
   }
 
+  /** Draws a timestamp for a commit that no snapshot has to wait for. */
+  synchronized long nextTimestamp() {
+    return home.sequencer().timestamps().next();
+  }
+
   /** A shard has applied a commit, or never will. */
   void resolve(int shard, long timestamp) {
     CompletableFuture<Void> waiting = member(shard).pending.remove(timestamp);

@@ -149,6 +149,16 @@ final class TransactionLocks {
         table, tables, holder(), owner.wait == LockWait.SLEEPING ? REFUSING : owner.wait);
   }
 
+  /** Locks a table, unless that takes too long or would close a cycle. */
+  boolean takeTentatively(Claim claim, LockMode mode, long patienceMillis) {
+    return table.takeTentatively(
+        claim,
+        holder(),
+        mode,
+        owner.wait == LockWait.SLEEPING ? REFUSING : owner.wait,
+        patienceMillis);
+  }
+
   /** Locks a table or a catalog object if it is free. */
   boolean tryTakeWhole(Claim claim, LockMode mode) {
     return table.tryTake(claim, holder(), mode);

@@ -137,6 +137,8 @@ final class TransactionReader implements TableReader, LongPredicate {
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
     TableWriteSet own = own();
     AccessTrace trace = transaction.traces().accesses();
+    boolean ofPass = request.firstRowId() == ScanRequest.UNPROCESSED;
+    long first = ofPass ? transaction.definitions().firstUnprocessed() : request.firstRowId();
     // Counted apart, for the given counts may be of several scans.
     ScanStatistics counted = trace == null ? statistics : new ScanStatistics();
     TableScan committed =
@@ -150,11 +152,12 @@ final class TransactionReader implements TableReader, LongPredicate {
                     own == null || own.endedCount() == 0 ? null : own::hasEnded,
                     request,
                     counted)
-                .from(request.firstRowId());
+                .from(first);
     if (committed != null && transaction.recorded() && !request.asksForUse()) {
       committed.counted();
     }
-    BatchCursor scan = new MergedScan(committed, own, columns, request, statistics);
+    BatchCursor scan =
+        new MergedScan(committed, ofPass && first > 0 ? null : own, columns, request, statistics);
     return trace == null ? scan : new TracedScan(scan, trace, table.id(), counted, statistics);
   }
 

@@ -59,7 +59,7 @@ final class TransactionReaders implements RowSource {
 
   @Nullable PartitionedScan partition(TableDefinition table, ScanRequest request, int most) {
     TableStore store = readsCommitted(table.id()) ? state.table(table.id()) : null;
-    return store == null
+    return store == null || request.firstRowId() == ScanRequest.UNPROCESSED
         ? null
         : TableScan.partition(
             store,

@@ -19,6 +19,7 @@ final class TransactionSnapshot {
   private long timestamp;
 
   private long first;
+  private @Nullable Long beforeVisit;
 
   /** When it last took newer definitions without newer rows. */
   private long definitions;
@@ -142,15 +143,19 @@ final class TransactionSnapshot {
   }
 
   /** Reads committed rows at a newer snapshot. The pin and the catalog stay as they are. */
-  void visit(long newer, Runnable work) {
-    long own = timestamp;
+  void beginVisit(long newer) {
+    beforeVisit = timestamp;
     timestamp = newer;
     stack().save();
-    try {
-      work.run();
-    } finally {
+  }
+
+  /** Returns to its own snapshot, if it has left it. */
+  void endVisit() {
+    if (beforeVisit instanceof Long own) {
+      beforeVisit = null;
       stack().restore();
       timestamp = own;
+      transaction.readers().clear();
     }
   }
 

@@ -51,7 +51,7 @@ public final class TransactionSystem {
   private volatile @Nullable AccessRecorder learning;
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
-  private volatile boolean feedsChanges;
+
   private volatile boolean closed;
   private volatile boolean retired;
 
@@ -80,15 +80,6 @@ public final class TransactionSystem {
   /** Has it recorded what transactions read; null to stop. */
   public void record(@Nullable AccessRecorder accesses) {
     recorder = accesses;
-  }
-
-  /** Says whether a change feed reports the rows of commits. */
-  public void setFeedsChanges(boolean feeds) {
-    feedsChanges = feeds;
-  }
-
-  boolean feedsChanges() {
-    return feedsChanges;
   }
 
   /** Where it is recorded what is read, or null. */

@@ -281,13 +281,8 @@ public final class Alteration {
     return where == null ? update() : update() + " WHERE " + where;
   }
 
-  /** A period is checked only in rows that are written. */
   private List<String> online() {
-    boolean writesRows =
-        recollated
-            || regenerated
-            || !Objects.equals(table.validTime(), draft.validTime)
-            || !Objects.equals(table.versioning(), draft.versioning);
+    boolean writesRows = regenerated || !Objects.equals(table.versioning(), draft.versioning);
     return writesRows ? List.of() : List.of(Command.ChangeAndFill.onlineUpdate(update(), where));
   }
 

@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Gives foreign keys new sort keys when the collation of their referenced column changes. Each is
@@ -45,15 +46,18 @@ final class CollatedReferences {
     Command.ChangeAndFill own = inSteps(command);
     List<CatalogChange> before = new ArrayList<>();
     List<String> fills = new ArrayList<>(own.fillSql());
+    List<String> online = new ArrayList<>(own.onlineSql());
     List<CatalogChange> after = new ArrayList<>(own.after());
     for (Alteration child : children) {
       Command.ChangeAndFill steps = inSteps(child.command(""));
       before.addAll(steps.changes());
       fills.addAll(steps.fillSql());
+      online.addAll(steps.onlineSql());
       after.addAll(steps.after());
     }
     before.addAll(own.changes());
-    return new Command.ChangeAndFill(before, fills, after);
+    return new Command.ChangeAndFill(
+        before, fills, after, Map.of(), online.size() == fills.size() ? online : List.of());
   }
 
   private static Command.ChangeAndFill inSteps(Command command) {

@@ -140,6 +140,9 @@ final class ColumnTypePlanner {
             || draft.columns.stream().anyMatch(ColumnDefinition::isGenerated))) {
       alteration.touch(set, List.of(ordinal), null);
     }
+    if (column.id() == old.id()) {
+      new CollatedExpressions(scope, alteration).follow(column.name());
+    }
   }
 
   /** Whether USING does no more than cast the column to its new type. */
@@ -257,11 +260,7 @@ final class ColumnTypePlanner {
             .anyMatch(index -> index.column() == ordinal)) {
           alteration.regenerated = true; // That index learns of new row versions only.
         } else {
-          alteration.converted.addDerived(ordinal);
-          draft.columns.set(
-              ordinal,
-              ColumnChanges.numbered(
-                  kept, Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
+          alteration.converted.replaceDerived(draft, ordinal);
         }
       }
     }

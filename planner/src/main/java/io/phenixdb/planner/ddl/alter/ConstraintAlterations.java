@@ -49,13 +49,7 @@ final class ConstraintAlterations {
     new ConstraintPlanner(scope).add(draft, constraint, null);
     boolean notValid = constraint.timing().notValid();
     switch (constraint.constraintKind()) {
-      case UNIQUE, PRIMARY_KEY -> {
-        if (constraint.period() != null) {
-          alteration.touch(
-              constraint, CatalogNames.columns(draft.definition(), constraint.columns()), null);
-        }
-      }
-      case EXCLUDE, FOREIGN_KEY -> {}
+      case UNIQUE, PRIMARY_KEY, EXCLUDE, FOREIGN_KEY -> {}
       case CHECK -> {
         if (notValid) {
           draft.checks.add(draft.checks.removeLast().withNotValid(true));

@@ -2,6 +2,7 @@ package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
+import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -38,7 +39,7 @@ final class ConvertedColumns {
   }
 
   boolean isEmpty() {
-    return columns.isEmpty();
+    return columns.isEmpty() && derived.isEmpty();
   }
 
   /** Notes a column; returns the name by which its old values are read. */
@@ -47,8 +48,13 @@ final class ConvertedColumns {
     return old(old.name());
   }
 
-  /** Notes a hidden column that is replaced too. */
-  void addDerived(int ordinal) {
+  /** Replaces a hidden column by one that is computed again. */
+  void replaceDerived(TableDraft draft, int ordinal) {
+    draft.columns.set(
+        ordinal,
+        ColumnChanges.numbered(
+            draft.columns.get(ordinal),
+            Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
     derived.add(ordinal);
   }
 
