@@ -160,6 +160,10 @@ GrantTarget GrantedKind() :
 |
     LOOKAHEAD(2) <SEQUENCE> { return GrantTarget.SEQUENCE; }
 |
+    LOOKAHEAD({ (getToken(1).kind == TYPE || getToken(1).kind == DOMAIN)
+        && !getToken(2).image.matches("(?i)to|from|[,.]") })
+    ( <TYPE> | <DOMAIN> ) { return GrantTarget.TYPE; }
+|
     LOOKAHEAD(2) <FOREIGN> <SERVER> { return GrantTarget.SERVER; }
 |
     LOOKAHEAD(2) <PROPERTY> <GRAPH> { return GrantTarget.GRAPH; }

@@ -565,7 +565,8 @@ Statement CommentStatement() :
         )
         name = SimpleIdentifier() <ON> table = CompoundIdentifier()
     |
-        ( object = DroppedObject() | <COLUMN> { object = SchemaObject.COLUMN; } )
+        ( object = DroppedObject() | <COLUMN> { object = SchemaObject.COLUMN; }
+        | <SERVER> { object = SchemaObject.SERVER; } )
         name = CompoundIdentifier()
     )
     <IS> ( text = StringLiteral() | <NULL> )

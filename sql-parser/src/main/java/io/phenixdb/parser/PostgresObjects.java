@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.access.OwnerParser;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
 import io.phenixdb.parser.text.TokenCursor;
@@ -134,14 +135,10 @@ final class PostgresObjects {
           ? null
           : unusedProperty();
     }
-    if (cursor.take("ALTER", "TYPE") || cursor.take("ALTER", "DOMAIN")) {
-      String unused = cursor.writtenName();
-      return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
+    if (OwnerParser.parse(cursor) instanceof Statement ownership) {
+      return ownership;
     }
-    if (cursor.take("ALTER", "SERVER")) {
-      String unused = cursor.writtenName();
-      return cursor.sees("OWNER", "TO") ? unusedProperty() : null;
-    }
+    cursor.reset(0);
     String verb = cursor.takeAny("CREATE", "ALTER", "DROP", "COMMENT ON");
     return verb == null ? null : ofObject(verb);
   }
@@ -207,11 +204,10 @@ final class PostgresObjects {
     return switch (kind) {
       case "DATABASE" ->
           verb.equals("CREATE") || verb.equals("DROP") || cursor.takeAny(DATABASE_ACTIONS) != null;
-      case "COLLATION" -> verb.equals("CREATE") || verb.equals("DROP");
+      case "COLLATION" -> !verb.equals("ALTER");
       case "CONSTRAINT" -> verb.equals("COMMENT ON") && !isOfDomain();
       case "TRIGGER" -> verb.equals("COMMENT ON");
-      case "SERVER" -> !verb.equals("COMMENT ON");
-      case "FOREIGN TABLE" -> true;
+      case "SERVER", "FOREIGN TABLE" -> true;
       default -> false;
     };
   }

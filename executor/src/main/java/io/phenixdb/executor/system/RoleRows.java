@@ -5,11 +5,11 @@ import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.RoleDefinition.Membership;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
-import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.TokenDefinition;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Objects;
@@ -57,7 +57,7 @@ final class RoleRows {
   static void privileges(SystemRows.Reading reading, RowSink sink) {
     Catalog catalog = reading.catalog();
     for (PrivilegeGrant grant : catalog.access().grants()) {
-      QualifiedName name = name(grant.object(), catalog);
+      QualifiedName name = new SecuredObjects(catalog).name(grant.object());
       sink.add(
           grant.grantor(),
           grant.grantee(),
@@ -91,34 +91,5 @@ final class RoleRows {
       QualifiedName table = Objects.requireNonNull(catalog.table(security.tableId())).name();
       sink.add(table.schema(), table.name(), security.enabled(), security.forced());
     }
-  }
-
-  private static QualifiedName name(SecuredObject object, Catalog catalog) {
-    return switch (object.kind()) {
-      case SCHEMA -> new QualifiedName(object.schema(), "");
-      case SERVER ->
-          new QualifiedName(
-              "",
-              catalog.servers().stream()
-                  .filter(server -> server.id() == object.id())
-                  .findAny()
-                  .orElseThrow()
-                  .name());
-      case TABLE -> Objects.requireNonNull(catalog.table(object.id())).name();
-      case SEQUENCE -> Objects.requireNonNull(catalog.sequence(object.id())).name();
-      case VIEW ->
-          catalog.views().values().stream()
-              .filter(view -> view.id() == object.id())
-              .findAny()
-              .orElseThrow()
-              .name();
-      case FUNCTION -> Objects.requireNonNull(catalog.function(object.id())).name();
-      case GRAPH ->
-          catalog.graphs().values().stream()
-              .filter(graph -> graph.id() == object.id())
-              .findAny()
-              .orElseThrow()
-              .name();
-    };
   }
 }

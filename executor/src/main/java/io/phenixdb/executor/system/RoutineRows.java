@@ -9,8 +9,8 @@ import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -92,16 +92,9 @@ final class RoutineRows {
   }
 
   private static @Nullable QualifiedName relation(Reading reading, SecuredObject object) {
-    return switch (object.kind()) {
-      case TABLE -> Objects.requireNonNull(reading.catalog().table(object.id())).name();
-      case VIEW ->
-          reading.catalog().views().values().stream()
-              .filter(view -> view.id() == object.id())
-              .map(ViewDefinition::name)
-              .findAny()
-              .orElse(null);
-      case SCHEMA, SEQUENCE, GRAPH, FUNCTION, SERVER -> null;
-    };
+    return object.kind() == SecuredObject.Kind.TABLE || object.kind() == SecuredObject.Kind.VIEW
+        ? new SecuredObjects(reading.catalog()).name(object)
+        : null;
   }
 
   static void enabledRoles(Reading reading, RowSink sink) {

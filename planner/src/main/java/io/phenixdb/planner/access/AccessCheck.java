@@ -2,6 +2,7 @@ package io.phenixdb.planner.access;
 
 import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
@@ -11,12 +12,13 @@ import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,38 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class AccessCheck {
   /** The name under which clients see the owner of what belongs to no role. */
   public static final String FOUNDER = "phenix";
-
-  /** System tables that show other sessions' statements, values that tables hold, or their use. */
-  private static final Set<String> SUPERUSER_TABLES =
-      Set.of(
-          "sys.statements",
-          "sys.recent_statements",
-          "sys.sessions",
-          "sys.audit",
-          "sys.tokens",
-          "sys.access_events",
-          "sys.learned_edges",
-          "sys.segments",
-          "sys.mirrors",
-          "sys.embeddings",
-          "sys.heat_map_segment",
-          "sys.tier_moves",
-          "sys.shards",
-          "sys.shard_moves",
-          "sys.shard_replicas",
-          "sys.dump",
-          "sys.advice",
-          "sys.hardware",
-          "sys.costs",
-          "sys.cost_forecast",
-          "sys.placement",
-          "sys.segment_health",
-          "sys.table_health",
-          "sys.access_clusters",
-          "sys.vector_health",
-          "sys.decisions",
-          "sys.upkeep_failures",
-          "sys.cache_use");
 
   private final Catalog catalog;
   private final AccessControl access;
@@ -96,6 +66,21 @@ public final class AccessCheck {
   public void requireOwner(SecuredObject object, Object name) {
     if (!access.owns(user, object)) {
       throw refused("only the owner may change " + object.kind().words() + " " + name);
+    }
+  }
+
+  /** The same for an object of the catalog. One that the statement creates passes. */
+  public void requireOwner(SecuredObject object) {
+    SecuredObjects objects = new SecuredObjects(catalog);
+    if (objects.find(object) != null) {
+      requireOwner(object, objects.label(object));
+    }
+  }
+
+  /** Refuses who may not use a type, if it is one that users have defined, in a definition. */
+  public void requireType(@Nullable TypeDefinition type) {
+    if (type != null) {
+      requireGranted(Privilege.USAGE, type.secured(), type.name());
     }
   }
 
@@ -197,10 +182,9 @@ public final class AccessCheck {
   }
 
   /** Refuses who may not read a system table. */
-  public void requireSystemTable(String schema, String table) {
-    String name = schema + "." + table;
-    if (SUPERUSER_TABLES.contains(name)) {
-      requireSuperuser("read " + name);
+  public void requireSystemTable(SystemTable table) {
+    if (!table.open()) {
+      requireSuperuser("read " + table.schema() + "." + table.name());
     }
   }
 

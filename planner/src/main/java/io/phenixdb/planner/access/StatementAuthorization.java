@@ -15,24 +15,26 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -222,7 +224,7 @@ public final class StatementAuthorization {
     if (sequence.ownerTableId() != 0) {
       owner(sequence.ownerTableId(), created);
     } else {
-      owner(Kind.SEQUENCE, sequence.id(), sequence.name());
+      owner(Kind.SEQUENCE, sequence.id());
     }
   }
 
@@ -291,18 +293,20 @@ public final class StatementAuthorization {
       case CatalogChange.CreateView create -> {
         ViewDefinition replaced = replaced(create.view());
         if (replaced != null) {
-          owner(Kind.VIEW, replaced.id(), replaced.name());
+          owner(Kind.VIEW, replaced.id());
         }
         check.requireCreate(create.view().name().schema());
       }
-      case CatalogChange.DropView drop ->
-          catalog.views().values().stream()
-              .filter(view -> view.id() == drop.viewId())
-              .forEach(view -> owner(Kind.VIEW, view.id(), view.name()));
+      case CatalogChange.DropView drop -> owner(Kind.VIEW, drop.viewId());
       case CatalogChange.CreateIndex create -> owner(create.index().tableId(), created);
       case CatalogChange.CreateVectorIndex create -> owner(create.index().tableId(), created);
       case CatalogChange.CreateTextIndex create -> owner(create.index().tableId(), created);
-      case CatalogChange.DropIndex drop -> owner(tableOfIndex(drop.indexId()), created);
+      case CatalogChange.DropIndex drop ->
+          owner(
+              catalog.tableOfIndex(drop.indexId()) instanceof TableDefinition table
+                  ? table.id()
+                  : 0,
+              created);
       case CatalogChange.CreateSequence create ->
           check.requireCreate(create.sequence().name().schema());
       case CatalogChange.AlterSequence alter -> {
@@ -323,19 +327,14 @@ public final class StatementAuthorization {
       case CatalogChange.CreateGraph create -> {
         PropertyGraphDefinition replaced = catalog.graph(create.graph().name());
         if (replaced != null) {
-          owner(Kind.GRAPH, replaced.id(), replaced.name());
+          owner(Kind.GRAPH, replaced.id());
         }
         check.requireCreate(create.graph().name().schema());
       }
-      case CatalogChange.DropGraph drop ->
-          catalog.graphs().values().stream()
-              .filter(graph -> graph.id() == drop.graphId())
-              .forEach(graph -> owner(Kind.GRAPH, graph.id(), graph.name()));
-      case CatalogChange.PutType put -> check.requireCreate(put.type().name().schema());
+      case CatalogChange.DropGraph drop -> owner(Kind.GRAPH, drop.graphId());
+      case CatalogChange.PutType put -> type(put.type());
       case CatalogChange.DropType drop ->
-          catalog.types().values().stream()
-              .filter(type -> type.id() == drop.typeId())
-              .forEach(type -> check.requireCreate(type.name().schema()));
+          ownerOrSchemaOwner(SecuredObject.of(Kind.TYPE, drop.typeId()));
       case CatalogChange.PutFunction put -> {
         check.requireCreate(put.function().name().schema());
         function(put.function().id(), put.function().traits().definer());
@@ -345,10 +344,7 @@ public final class StatementAuthorization {
         trigger(put.trigger(), created);
         check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
       }
-      case CatalogChange.DropTrigger drop ->
-          catalog.triggers().stream()
-              .filter(trigger -> trigger.id() == drop.triggerId())
-              .forEach(trigger -> trigger(trigger, created));
+      case CatalogChange.DropTrigger drop -> trigger(catalog.trigger(drop.triggerId()), created);
       // RolePlanner and GrantPlanner make these after checks of their own.
       case CatalogChange.PutRole ignored -> {}
       case CatalogChange.DropRole ignored -> {}
@@ -364,7 +360,8 @@ public final class StatementAuthorization {
       case CatalogChange.PutComment put -> comment(put.comment(), created);
       case CatalogChange.CreateCollation create ->
           check.requireCreate(create.collation().name().schema());
-      case CatalogChange.DropCollation drop -> check.requireCreate(drop.name().schema());
+      case CatalogChange.DropCollation drop ->
+          ownerOrSchemaOwner(SecuredObject.collation(drop.name().schema(), drop.name().name()));
       case CatalogChange.CreateTier ignored -> check.requireExternalAccess("create a tier");
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");
@@ -376,23 +373,45 @@ public final class StatementAuthorization {
     }
   }
 
-  private void trigger(TriggerDefinition trigger, Set<Long> created) {
-    catalog.views().values().stream()
-        .filter(view -> view.id() == trigger.tableId())
-        .findAny()
-        .ifPresentOrElse(
-            view -> owner(Kind.VIEW, view.id(), view.name()),
-            () -> owner(trigger.tableId(), created));
+  private void trigger(@Nullable TriggerDefinition trigger, Set<Long> created) {
+    if (trigger != null && catalog.view(trigger.tableId()) != null) {
+      owner(Kind.VIEW, trigger.tableId());
+    } else if (trigger != null) {
+      owner(trigger.tableId(), created);
+    }
   }
 
   private void comment(Comment comment, Set<Long> created) {
-    long id = comment.ownerId();
-    switch (comment.kind()) {
-      case SCHEMA -> check.requireOwner(SecuredObject.schema(comment.name()), comment.name());
-      case INDEX, CONSTRAINT, POLICY -> owner(id, created);
-      case VIEW, VIEW_COLUMN -> change(new CatalogChange.DropView(id), created);
-      case SEQUENCE -> change(new CatalogChange.DropSequence(id), created);
-      case TRIGGER -> change(new CatalogChange.DropTrigger(id), created);
+    if (catalog.sequence(comment.ownerId()) instanceof SequenceDefinition sequence) {
+      sequence(sequence, created);
+    } else if (comment.object() instanceof SecuredObject object) {
+      check.requireOwner(object);
+    } else {
+      trigger(catalog.trigger(comment.ownerId()), created);
+    }
+  }
+
+  private void type(TypeDefinition type) {
+    TypeDefinition before = catalog.type(type.id());
+    check.requireOwner(type.secured());
+    if (before == null || !before.name().equals(type.name())) {
+      check.requireCreate(type.name().schema());
+    }
+    usage(type.type(), type.baseId(), id -> before != null && before.uses(id));
+  }
+
+  /** Requires USAGE on the types in a declaration, except on those that it had before. */
+  private void usage(DataType type, long domainId, Predicate<Long> hadBefore) {
+    Stream.of(Stream.of(domainId), type.fieldDomains(), type.parts().map(DataType::definedId))
+        .flatMap(ids -> ids)
+        .filter(hadBefore.negate())
+        .forEach(id -> check.requireType(catalog.type(id)));
+  }
+
+  private void ownerOrSchemaOwner(SecuredObject object) {
+    if (new SecuredObjects(catalog).find(object) instanceof QualifiedName name
+        && !access.owns(user, SecuredObject.schema(name.schema()))) {
+      check.requireOwner(object);
     }
   }
 
@@ -407,12 +426,22 @@ public final class StatementAuthorization {
     }
     boolean definer = becomesDefiner || function.traits().definer();
     if (definer || !access.owns(user, SecuredObject.schema(function.name().schema()))) {
-      owner(Kind.FUNCTION, id, function.name());
+      owner(Kind.FUNCTION, id);
     }
   }
 
-  /** A new foreign key tells whether a key exists, so the table that it refers to must allow it. */
+  /**
+   * New columns need USAGE on their types. A new foreign key tells whether a key exists, so the
+   * table that it refers to must allow it.
+   */
   private void references(TableDefinition table, @Nullable TableDefinition before) {
+    for (ColumnDefinition column : table.visibleColumns()) {
+      int old = before == null ? -1 : before.ordinalOf(column.id());
+      usage(
+          column.type(),
+          column.domainId(),
+          id -> before != null && old >= 0 && before.columns().get(old).uses(id));
+    }
     for (ForeignKeyDefinition key : table.foreignKeys()) {
       TableDefinition referenced = catalog.table(key.referencedTableId());
       boolean known = before != null && before.foreignKeys().contains(key);
@@ -424,35 +453,13 @@ public final class StatementAuthorization {
 
   /** The view that a new definition replaces or renames; null for a new view. */
   private @Nullable ViewDefinition replaced(ViewDefinition view) {
-    return catalog.views().values().stream()
-        .filter(old -> old.id() == view.id() || old.name().equals(view.name()))
-        .findFirst()
-        .orElse(null);
-  }
-
-  private long tableOfIndex(long indexId) {
-    for (TableDefinition table : catalog.tables().values()) {
-      for (IndexDefinition index : catalog.indexesOf(table.id())) {
-        if (index.id() == indexId) {
-          return table.id();
-        }
-      }
-      for (VectorIndexDefinition index : catalog.vectorIndexesOf(table.id())) {
-        if (index.id() == indexId) {
-          return table.id();
-        }
-      }
-      for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
-        if (index.id() == indexId) {
-          return table.id();
-        }
-      }
-    }
-    return 0;
+    return catalog.view(view.id()) instanceof ViewDefinition renamed
+        ? renamed
+        : catalog.view(view.name());
   }
 
   private void owner(TableDefinition table) {
-    owner(Kind.TABLE, table.id(), table.name());
+    check.requireOwner(SecuredObject.of(Kind.TABLE, table.id()), table.name());
   }
 
   private void owner(long tableId, Set<Long> created) {
@@ -464,8 +471,8 @@ public final class StatementAuthorization {
     }
   }
 
-  private void owner(Kind kind, long id, QualifiedName name) {
-    check.requireOwner(SecuredObject.of(kind, id), name);
+  private void owner(Kind kind, long id) {
+    check.requireOwner(SecuredObject.of(kind, id));
   }
 
   private PlannedStatement owned(PlannedStatement statement) {
@@ -513,6 +520,9 @@ public final class StatementAuthorization {
           catalog.graph(create.graph().name()) != null
               ? null
               : SecuredObject.of(Kind.GRAPH, create.graph().id());
+      case CatalogChange.PutType put ->
+          catalog.type(put.type().id()) != null ? null : put.type().secured();
+      case CatalogChange.CreateCollation create -> create.collation().secured();
       default -> null;
     };
   }

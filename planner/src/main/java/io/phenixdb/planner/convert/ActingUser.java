@@ -268,7 +268,7 @@ final class ActingUser {
     @Override
     public void read(SystemTable table) {
       if (!describing) {
-        new AccessCheck(acting).requireSystemTable(table.schema(), table.name());
+        new AccessCheck(acting).requireSystemTable(table);
       }
     }
   }

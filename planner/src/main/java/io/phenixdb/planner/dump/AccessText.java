@@ -12,6 +12,7 @@ import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes roles, row policies, owners and privileges as statements. Immutable. */
 final class AccessText {
@@ -32,40 +34,31 @@ final class AccessText {
   AccessText(Catalog catalog) {
     this.catalog = catalog;
     this.access = catalog.access();
-    catalog.schemas().stream()
-        .filter(DumpScript::isPermanent)
-        .forEach(schema -> names.put(SecuredObject.schema(schema), Identifiers.text(schema)));
-    catalog
-        .tables()
-        .values()
-        .forEach(table -> add(SecuredObject.Kind.TABLE, table.id(), table.name()));
-    catalog.views().values().forEach(view -> add(SecuredObject.Kind.VIEW, view.id(), view.name()));
-    catalog
-        .servers()
-        .forEach(server ->
-            names.put(
-                SecuredObject.of(SecuredObject.Kind.SERVER, server.id()),
-                Identifiers.text(server.name())));
-    catalog
-        .sequences()
-        .values()
-        .forEach(each -> add(SecuredObject.Kind.SEQUENCE, each.id(), each.name()));
-    catalog
-        .graphs()
-        .values()
-        .forEach(graph -> add(SecuredObject.Kind.GRAPH, graph.id(), graph.name()));
-    catalog.functions().stream()
-        .filter(each -> DumpScript.isPermanent(each.name().schema()))
-        .forEach(each ->
-            names.put(
-                SecuredObject.of(SecuredObject.Kind.FUNCTION, each.id()),
-                RoutineText.signature(each)));
+    SecuredObjects objects = new SecuredObjects(catalog);
+    for (SecuredObject object : objects.all()) {
+      QualifiedName name = objects.name(object);
+      if (DumpScript.isPermanent(name.schema())) {
+        names.put(
+            object,
+            switch (object.kind()) {
+              case SCHEMA, SERVER -> Identifiers.text(objects.label(object));
+              case FUNCTION -> RoutineText.signature(requireNonNull(catalog.function(object.id())));
+              default -> ObjectText.name(name);
+            });
+      }
+    }
   }
 
-  private void add(SecuredObject.Kind kind, long id, QualifiedName name) {
-    if (DumpScript.isPermanent(name.schema())) {
-      names.put(SecuredObject.of(kind, id), ObjectText.name(name));
-    }
+  /**
+   * The kind and the name of an object, as ALTER and COMMENT ON take them; nothing for a temporary
+   * one.
+   */
+  Stream<String> designation(SecuredObject object) {
+    return Stream.ofNullable(names.get(object)).map(name -> keyword(object.kind()) + " " + name);
+  }
+
+  private static String keyword(SecuredObject.Kind kind) {
+    return kind == SecuredObject.Kind.GRAPH ? "PROPERTY GRAPH" : kind.name();
   }
 
   /** Superusers come first: the first role ends the open access of a new database. */
@@ -136,7 +129,7 @@ final class AccessText {
       if (!owner.equals(AccessControl.NO_USER)) {
         statements.add(
             "ALTER "
-                + object.kind().words().toUpperCase(Locale.ROOT)
+                + keyword(object.kind())
                 + " "
                 + name
                 + " OWNER TO "

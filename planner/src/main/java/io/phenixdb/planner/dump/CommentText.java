@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record CommentText(Catalog catalog) {
   /** The statements, sorted; none for temporary objects. */
   List<String> statements() {
+    AccessText objects = new AccessText(catalog);
     return Stream.concat(
             catalog.types().values().stream()
                 .filter(type -> DumpScript.isPermanent(type.name().schema()))
@@ -25,8 +26,8 @@ record CommentText(Catalog catalog) {
                                     + ObjectText.name(type.name()),
                                 text))),
             catalog.comments().stream()
-                .flatMap(
-                    comment -> object(comment).map(object -> statement(object, comment.text()))))
+                .flatMap(comment ->
+                    object(comment, objects).map(object -> statement(object, comment.text()))))
         .sorted()
         .toList();
   }
@@ -35,23 +36,22 @@ record CommentText(Catalog catalog) {
     return "COMMENT ON " + object + " IS " + ObjectText.literal(text);
   }
 
-  private Stream<String> object(Comment comment) {
+  private Stream<String> object(Comment comment, AccessText objects) {
     String part = Identifiers.text(comment.name());
     long id = comment.ownerId();
     return switch (comment.kind()) {
-      case SCHEMA -> Stream.of("SCHEMA " + part);
-      case VIEW -> view(id).map(name -> "VIEW " + name);
-      case VIEW_COLUMN -> view(id).map(name -> "COLUMN " + name + "." + part);
-      case SEQUENCE ->
-          permanent(requireNonNull(catalog.sequence(id)).name()).map(name -> "SEQUENCE " + name);
+      case SCHEMA, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION ->
+          objects.designation(requireNonNull(comment.object()));
+      case VIEW_COLUMN ->
+          permanent(requireNonNull(catalog.view(id)).name())
+              .map(name -> "COLUMN " + name + "." + part);
       case INDEX ->
           permanent(new QualifiedName(table(id).schema(), comment.name()))
               .map(name -> "INDEX " + name);
       case CONSTRAINT, POLICY ->
           permanent(table(id)).map(name -> comment.kind() + " " + part + " ON " + name);
       case TRIGGER ->
-          catalog.triggers().stream()
-              .filter(trigger -> trigger.id() == id)
+          Stream.ofNullable(catalog.trigger(id))
               .flatMap(trigger ->
                   permanent(catalog.relationOf(trigger))
                       .map(name -> "TRIGGER " + Identifiers.text(trigger.name()) + " ON " + name));
@@ -60,12 +60,6 @@ record CommentText(Catalog catalog) {
 
   private QualifiedName table(long id) {
     return requireNonNull(catalog.table(id)).name();
-  }
-
-  private Stream<String> view(long id) {
-    return catalog.views().values().stream()
-        .filter(view -> view.id() == id)
-        .flatMap(view -> permanent(view.name()));
   }
 
   private static Stream<String> permanent(QualifiedName name) {

@@ -128,11 +128,12 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
     }
     for (PropertyGraphDefinition graph : graphs) {
       SecuredObject object = SecuredObject.of(SecuredObject.Kind.GRAPH, graph.id());
-      if (!catalog.access().isOpen()
-          && (!catalog.access().owner(object).isEmpty()
-              || catalog.access().grants().stream()
-                  .anyMatch(grant -> grant.object().equals(object)))) {
+      if (!catalog.access().owner(object).isEmpty()
+          || !catalog.access().on(object).grants().isEmpty()) {
         omitted.add("the owner and the privileges of graph " + graph.name());
+      }
+      if (!catalog.commentsOf(graph.id()).isEmpty()) {
+        omitted.add("the comment of graph " + graph.name());
       }
       if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
         omitted.add("the learned edge probabilities of graph " + graph.name());

@@ -96,7 +96,7 @@ final class HealthTables {
             bigint("object_store_bytes"),
             bigint("disk_free_bytes"),
             real("hourly_cost")),
-        table(
+        SysTables.open(
             "tier_prices",
             text("tier"),
             real("hourly_price_per_gib"),

@@ -16,13 +16,13 @@ final class InformationSchemaTables {
 
   static List<SystemTable> tables() {
     return List.of(
-        table(
+        open(
             "schemata",
             text("catalog_name"),
             text("schema_name"),
             text("schema_owner"),
             text("default_character_set_name")),
-        table(
+        open(
             "tables",
             text("table_catalog"),
             text("table_schema"),
@@ -30,7 +30,7 @@ final class InformationSchemaTables {
             text("table_type"),
             text("is_insertable_into"),
             text("table_comment")),
-        table(
+        open(
             "columns",
             text("table_catalog"),
             text("table_schema"),
@@ -67,7 +67,7 @@ final class InformationSchemaTables {
             text("is_self_referencing"),
             text("collation_schema"),
             text("collation_name")),
-        table(
+        open(
             "domains",
             text("domain_catalog"),
             text("domain_schema"),
@@ -77,7 +77,7 @@ final class InformationSchemaTables {
             integer("numeric_precision"),
             integer("numeric_scale"),
             text("domain_default")),
-        table(
+        open(
             "domain_constraints",
             text("constraint_catalog"),
             text("constraint_schema"),
@@ -87,7 +87,7 @@ final class InformationSchemaTables {
             text("domain_name"),
             text("is_deferrable"),
             text("initially_deferred")),
-        table(
+        open(
             "views",
             text("table_catalog"),
             text("table_schema"),
@@ -95,7 +95,7 @@ final class InformationSchemaTables {
             text("view_definition"),
             text("check_option"),
             text("is_updatable")),
-        table(
+        open(
             "table_constraints",
             text("constraint_catalog"),
             text("constraint_schema"),
@@ -107,7 +107,7 @@ final class InformationSchemaTables {
             text("is_deferrable"),
             text("initially_deferred"),
             text("enforced")),
-        table(
+        open(
             "key_column_usage",
             text("constraint_catalog"),
             text("constraint_schema"),
@@ -118,7 +118,7 @@ final class InformationSchemaTables {
             text("column_name"),
             integer("ordinal_position"),
             integer("position_in_unique_constraint")),
-        table(
+        open(
             "constraint_column_usage",
             text("table_catalog"),
             text("table_schema"),
@@ -127,7 +127,7 @@ final class InformationSchemaTables {
             text("constraint_catalog"),
             text("constraint_schema"),
             text("constraint_name")),
-        table(
+        open(
             "constraint_table_usage",
             text("table_catalog"),
             text("table_schema"),
@@ -135,7 +135,7 @@ final class InformationSchemaTables {
             text("constraint_catalog"),
             text("constraint_schema"),
             text("constraint_name")),
-        table(
+        open(
             "referential_constraints",
             text("constraint_catalog"),
             text("constraint_schema"),
@@ -146,13 +146,13 @@ final class InformationSchemaTables {
             text("match_option"),
             text("update_rule"),
             text("delete_rule")),
-        table(
+        open(
             "check_constraints",
             text("constraint_catalog"),
             text("constraint_schema"),
             text("constraint_name"),
             text("check_clause")),
-        table(
+        open(
             "sequences",
             text("sequence_catalog"),
             text("sequence_schema"),
@@ -166,7 +166,7 @@ final class InformationSchemaTables {
             text("owner_table")),
         grants("table_privileges"),
         grants("role_table_grants"),
-        table(
+        open(
             "foreign_servers",
             text("foreign_server_catalog"),
             text("foreign_server_name"),
@@ -175,34 +175,34 @@ final class InformationSchemaTables {
             text("foreign_server_type"),
             text("foreign_server_version"),
             text("authorization_identifier")),
-        table(
+        open(
             "foreign_server_options",
             text("foreign_server_catalog"),
             text("foreign_server_name"),
             text("option_name"),
             text("option_value")),
-        table(
+        open(
             "user_mappings",
             text("authorization_identifier"),
             text("foreign_server_catalog"),
             text("foreign_server_name")),
-        table(
+        open(
             "foreign_tables",
             text("foreign_table_catalog"),
             text("foreign_table_schema"),
             text("foreign_table_name"),
             text("foreign_server_catalog"),
             text("foreign_server_name")),
-        table(
+        open(
             "foreign_table_options",
             text("foreign_table_catalog"),
             text("foreign_table_schema"),
             text("foreign_table_name"),
             text("option_name"),
             text("option_value")),
-        table("enabled_roles", text("role_name")),
-        table("applicable_roles", text("grantee"), text("role_name"), text("is_grantable")),
-        table(
+        open("enabled_roles", text("role_name")),
+        open("applicable_roles", text("grantee"), text("role_name"), text("is_grantable")),
+        open(
             "routines",
             text("specific_catalog"),
             text("specific_schema"),
@@ -216,7 +216,7 @@ final class InformationSchemaTables {
             text("routine_definition"),
             text("external_language"),
             text("is_null_call")),
-        table(
+        open(
             "triggers",
             text("trigger_catalog"),
             text("trigger_schema"),
@@ -230,13 +230,13 @@ final class InformationSchemaTables {
             text("action_statement"),
             text("action_orientation"),
             text("action_timing")),
-        table(
+        open(
             "property_graphs",
             text("property_graph_catalog"),
             text("property_graph_schema"),
             text("property_graph_name"),
             text("definition")),
-        table(
+        open(
             "pg_element_tables",
             text("property_graph_catalog"),
             text("property_graph_schema"),
@@ -251,14 +251,14 @@ final class InformationSchemaTables {
             text("source_columns"),
             text("destination_element_table"),
             text("destination_columns")),
-        table(
+        open(
             "pg_labels",
             text("property_graph_catalog"),
             text("property_graph_schema"),
             text("property_graph_name"),
             text("label_name"),
             text("element_table_alias")),
-        table(
+        open(
             "pg_properties",
             text("property_graph_catalog"),
             text("property_graph_schema"),
@@ -271,7 +271,7 @@ final class InformationSchemaTables {
   }
 
   private static SystemTable grants(String name) {
-    return table(
+    return open(
         name,
         text("grantor"),
         text("grantee"),
@@ -283,7 +283,8 @@ final class InformationSchemaTables {
         text("with_hierarchy"));
   }
 
-  private static SystemTable table(String name, Column... columns) {
-    return new SystemTable(SystemTableDefinitions.INFORMATION_SCHEMA, name, List.of(columns));
+  private static SystemTable open(String name, Column... columns) {
+    return new SystemTable(SystemTableDefinitions.INFORMATION_SCHEMA, name, List.of(columns))
+        .opened();
   }
 }

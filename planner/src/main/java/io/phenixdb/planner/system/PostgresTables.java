@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the definitions of the tables of pg_catalog: a line begins with a table's name, its OID and
- * r for a table or v for a view; its columns follow behind a colon, each with its type, which an
- * underscore makes an array. Stateless.
+ * r for a table or v for a view, then "open" if every role may read it; its columns follow behind a
+ * colon, each with its type, which an underscore makes an array. Stateless.
  */
 final class PostgresTables {
-  private static final Pattern TABLE = Pattern.compile("(\\w+) (\\d+) ([rv]): ([^:]+)(?:\n|$)");
+  private static final Pattern TABLE =
+      Pattern.compile("(\\w+) (\\d+) ([rv])( open)?: ([^:]+)(?:\n|$)");
 
   private PostgresTables() {}
 
@@ -24,7 +25,7 @@ final class PostgresTables {
     while (table.find()) {
       boolean base = table.group(3).equals("r");
       List<Column> columns = new ArrayList<>();
-      for (String column : table.group(4).split(",")) {
+      for (String column : table.group(5).split(",")) {
         String[] words = column.strip().split("\\s+");
         columns.add(column(words[0], words[1]));
       }
@@ -37,7 +38,8 @@ final class PostgresTables {
               table.group(1),
               columns,
               Long.parseLong(table.group(2)),
-              base));
+              base,
+              table.group(4) != null));
     }
     return tables;
   }

@@ -31,7 +31,7 @@ final class SysTables {
 
   private static List<SystemTable> objects() {
     return List.of(
-        table(
+        open(
             "tables",
             text("schema_name"),
             text("table_name"),
@@ -39,7 +39,7 @@ final class SysTables {
             text("remarks"),
             bigint("object_id"),
             bigint("estimated_rows")),
-        table(
+        open(
             "columns",
             text("schema_name"),
             text("table_name"),
@@ -57,19 +57,19 @@ final class SysTables {
             text("is_nullable"),
             text("is_autoincrement"),
             text("is_generatedcolumn")),
-        table(
+        open(
             "functions",
             text("function_name"),
             text("function_kind"),
             text("category"),
             text("remarks")),
-        table(
+        open(
             "enum_labels",
             text("type_schema"),
             text("type_name"),
             integer("position"),
             text("label")),
-        table(
+        open(
             "type_info",
             text("type_name"),
             integer("data_type"),
@@ -91,7 +91,7 @@ final class SysTables {
 
   private static List<SystemTable> access() {
     return List.of(
-        table(
+        open(
             "roles",
             text("role_name"),
             flag("can_login"),
@@ -109,7 +109,7 @@ final class SysTables {
             text("actions"),
             text("settings"),
             integer("rate")),
-        table(
+        open(
             "privileges",
             text("grantor"),
             text("grantee"),
@@ -118,7 +118,7 @@ final class SysTables {
             text("object_name"),
             text("privilege"),
             flag("is_grantable")),
-        table(
+        open(
             "policies",
             text("schema_name"),
             text("table_name"),
@@ -128,7 +128,7 @@ final class SysTables {
             text("roles"),
             text("using_condition"),
             text("check_condition")),
-        table(
+        open(
             "row_security",
             text("schema_name"),
             text("table_name"),
@@ -138,7 +138,7 @@ final class SysTables {
 
   private static List<SystemTable> keys() {
     return List.of(
-        table(
+        open(
             "indexes",
             text("schema_name"),
             text("index_name"),
@@ -146,7 +146,7 @@ final class SysTables {
             text("index_kind"),
             flag("is_unique"),
             bigint("object_id")),
-        table(
+        open(
             "index_columns",
             text("schema_name"),
             text("table_name"),
@@ -158,14 +158,14 @@ final class SysTables {
             text("asc_or_desc"),
             bigint("cardinality"),
             text("filter_condition")),
-        table(
+        open(
             "primary_keys",
             text("schema_name"),
             text("table_name"),
             text("column_name"),
             integer("key_seq"),
             text("pk_name")),
-        table(
+        open(
             "foreign_keys",
             text("pk_schema_name"),
             text("pk_table_name"),
@@ -179,7 +179,7 @@ final class SysTables {
             text("fk_name"),
             text("pk_name"),
             integer("deferrability")),
-        table(
+        open(
             "vector_indexes",
             text("schema_name"),
             text("index_name"),
@@ -202,7 +202,7 @@ final class SysTables {
 
   private static List<SystemTable> engine() {
     return List.of(
-        table(
+        open(
             "tiers",
             text("tier"),
             text("schema_name"),
@@ -233,21 +233,21 @@ final class SysTables {
             bigint("failures"),
             time("next_try"),
             text("problem")),
-        table(
+        open(
             "encryption",
             flag("encrypted"),
             flag("complete"),
             text("master_key"),
             text("key_location"),
             text("schemas_with_keys")),
-        table(
+        open(
             "nodes",
             text("node_id"),
             text("address"),
             text("role"),
             flag("this_node"),
             bigint("last_log_index")),
-        table(
+        open(
             "continuous_aggregates",
             text("schema_name"),
             text("view_name"),
@@ -272,7 +272,7 @@ final class SysTables {
             time("failing_since"),
             time("last_attempt")),
         table("dump", bigint("step"), text("statement"), text("rows_query"), text("warning")),
-        table(
+        open(
             "replication",
             text("node_id"),
             text("role"),
@@ -329,7 +329,7 @@ final class SysTables {
             text("sql_state"),
             text("message"),
             text("plan")),
-        table("metrics", text("name"), text("tags"), text("statistic"), real("metric_value")),
+        open("metrics", text("name"), text("tags"), text("statistic"), real("metric_value")),
         table(
             "audit",
             bigint("event_number"),
@@ -361,7 +361,7 @@ final class SysTables {
             real("weight"),
             bigint("times_used"),
             time("last_used")),
-        table(
+        open(
             "settings",
             text("name"),
             text("default_setting"),
@@ -406,8 +406,8 @@ final class SysTables {
             bigint("row_count"),
             bigint("bytes"),
             text("problem")),
-        table("shard_settings", text("name"), text("setting"), text("default_setting")),
-        table(
+        open("shard_settings", text("name"), text("setting"), text("default_setting")),
+        open(
             "distributed_tables",
             text("schema_name"),
             text("table_name"),
@@ -471,5 +471,10 @@ final class SysTables {
 
   static SystemTable table(String name, Column... columns) {
     return new SystemTable(SystemTableDefinitions.SYS, name, List.of(columns));
+  }
+
+  /** A table that every role may read. */
+  static SystemTable open(String name, Column... columns) {
+    return table(name, columns).opened();
   }
 }

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param columns in order of their ordinals
  * @param oid by which PostgreSQL's clients know it
  * @param base whether they take it for a table, not a view
+ * @param open whether every role may read it. Otherwise only superusers may: it may show the values
+ *     of tables, their use, or the statements of other sessions.
  */
 public record SystemTable(
-    String schema, String name, List<Column> columns, long oid, boolean base) {
+    String schema, String name, List<Column> columns, long oid, boolean base, boolean open) {
   /** The column with the OID of the table itself, which {@code *} leaves out. */
   public static final String TABLE_OID = "$tableoid";
 
@@ -27,11 +29,15 @@ public record SystemTable(
 
   /** A table that PostgreSQL's clients take for a view; the registry gives it its OID. */
   SystemTable(String schema, String name, List<Column> columns) {
-    this(schema, name, columns, 0, false);
+    this(schema, name, columns, 0, false, false);
   }
 
   SystemTable withOid(long other) {
-    return new SystemTable(schema, name, columns, other, base);
+    return new SystemTable(schema, name, columns, other, base, open);
+  }
+
+  SystemTable opened() {
+    return new SystemTable(schema, name, columns, oid, base, true);
   }
 
   /**

@@ -19,7 +19,11 @@ public enum GrantTarget {
   /** All functions and procedures of schemas. */
   ALL_FUNCTIONS,
   /** Foreign servers. */
-  SERVER;
+  SERVER,
+  /** Types and domains. */
+  TYPE,
+  /** Collations, which have an owner but no privileges. */
+  COLLATION;
 
   /** The words that announce it. */
   String words() {
@@ -32,6 +36,7 @@ public enum GrantTarget {
       case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
       case FUNCTION -> "FUNCTION";
       case SERVER -> "FOREIGN SERVER";
+      case TYPE, COLLATION -> name();
       case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }

@@ -239,7 +239,7 @@ public final class AccessControl {
           "role "
               + name
               + " cannot be dropped: it owns objects, or privileges were granted to or by it;"
-              + " change the owner and revoke them first");
+              + " run REASSIGN OWNED and DROP OWNED first");
     }
     PersistentMap<String, RoleDefinition> changed = roles.without(name);
     for (RoleDefinition role : changed.values()) {
@@ -256,6 +256,18 @@ public final class AccessControl {
         lists,
         tokens().stream().filter(token -> !token.role().equals(name)).toList(),
         observer);
+  }
+
+  /** With the types and collations of a role passed to the superusers. */
+  public AccessControl withoutInferredOwner(String name) {
+    AccessControl rest = this;
+    for (ObjectOwner each : owners()) {
+      if (each.owner().equals(name) && !each.object().kind().hasOwnerInOldFormats()) {
+        AccessList old = on(each.object());
+        rest = rest.with(each.object(), new AccessList(NO_USER, old.grants(), old.restricted()));
+      }
+    }
+    return rest;
   }
 
   /** With a privilege granted; a grant option that was there stays. */

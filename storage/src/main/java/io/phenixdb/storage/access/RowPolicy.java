@@ -51,4 +51,9 @@ public record RowPolicy(
   public @Nullable String written() {
     return check != null ? check : using;
   }
+
+  /** The same for other roles. */
+  public RowPolicy withRoles(List<String> others) {
+    return new RowPolicy(tableId, name, permissive, command, others, using, check);
+  }
 }

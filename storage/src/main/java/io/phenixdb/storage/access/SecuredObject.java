@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An object that has an owner and privileges.
  *
- * @param id of a table, view, sequence, graph, function or server; 0 for a schema
- * @param schema name of a schema; empty for everything else
+ * @param id 0 for a schema or a collation
+ * @param schema the name of a schema, or the quoted and qualified name of a collation; else empty
  */
 public record SecuredObject(Kind kind, long id, String schema)
     implements Comparable<SecuredObject> {
@@ -37,7 +37,16 @@ public record SecuredObject(Kind kind, long id, String schema)
     /** A function or a procedure. */
     FUNCTION,
     /** A foreign server. */
-    SERVER;
+    SERVER,
+    /** An enumeration, a composite type or a domain. */
+    TYPE,
+    /** A collation, known by its name. */
+    COLLATION;
+
+    /** Whether manifests before version 15 have owners for it. */
+    public boolean hasOwnerInOldFormats() {
+      return this != TYPE && this != COLLATION;
+    }
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -47,7 +56,8 @@ public record SecuredObject(Kind kind, long id, String schema)
         case VIEW ->
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
-        case SEQUENCE, SERVER -> EnumSet.of(Privilege.USAGE);
+        case COLLATION -> EnumSet.noneOf(Privilege.class);
+        case SEQUENCE, SERVER, TYPE -> EnumSet.of(Privilege.USAGE);
         case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
       };
     }
@@ -62,6 +72,8 @@ public record SecuredObject(Kind kind, long id, String schema)
         case GRAPH -> "property graph";
         case FUNCTION -> "function";
         case SERVER -> "foreign server";
+        case TYPE -> "type";
+        case COLLATION -> "collation";
       };
     }
   }
@@ -71,7 +83,16 @@ public record SecuredObject(Kind kind, long id, String schema)
     return new SecuredObject(Kind.SCHEMA, 0, name);
   }
 
-  /** Anything but a schema. */
+  /** A collation. */
+  public static SecuredObject collation(String schema, String name) {
+    return new SecuredObject(Kind.COLLATION, 0, quoted(schema) + "." + quoted(name));
+  }
+
+  private static String quoted(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  /** An object that has an id. */
   public static SecuredObject of(Kind kind, long id) {
     return new SecuredObject(kind, id, "");
   }
@@ -81,7 +102,8 @@ public record SecuredObject(Kind kind, long id, String schema)
     return switch (kind) {
       case FUNCTION -> Privilege.EXECUTE;
       case SCHEMA -> schema.equals(DEFAULT_SCHEMA) ? Privilege.USAGE : null;
-      case TABLE, VIEW, SEQUENCE, GRAPH, SERVER -> null;
+      case TYPE -> Privilege.USAGE;
+      case TABLE, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION -> null;
     };
   }
 

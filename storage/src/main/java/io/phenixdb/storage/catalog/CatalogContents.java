@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharding null for a database without shards
  * @param restricted the objects, other than functions, whose default privilege was revoked from
  *     PUBLIC
+ * @param allOwners whether the owners of types and collations are recorded
  */
 public record CatalogContents(
     long version,
@@ -43,7 +44,8 @@ public record CatalogContents(
     List<ForeignServer> servers,
     List<TokenDefinition> tokens,
     @Nullable Sharding sharding,
-    List<SecuredObject> restricted) {
+    List<SecuredObject> restricted,
+    boolean allOwners) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);

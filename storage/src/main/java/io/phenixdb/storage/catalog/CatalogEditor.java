@@ -199,6 +199,7 @@ final class CatalogEditor {
             tables.linked(Link.Kind.TYPE, drop.typeId()),
             types.linked(Link.Kind.TYPE, drop.typeId()));
         types = remove(types, drop.typeId(), "type");
+        forget(SecuredObject.Kind.TYPE, drop.typeId());
       }
       case CatalogChange.PutFunction put -> putFunction(put.function());
       case CatalogChange.DropFunction drop -> {
@@ -236,7 +237,8 @@ final class CatalogEditor {
         if (rowPolicies.mentions(drop.name())) {
           throw needed("role " + drop.name(), "a policy");
         }
-        access = access.withoutRole(drop.name());
+        // The log of an earlier release may drop an inferred owner. DROP ROLE refuses any owner.
+        access = access.withoutInferredOwner(drop.name()).withoutRole(drop.name());
       }
       case CatalogChange.GrantPrivilege grant -> access = access.withGrant(grant.grant());
       case CatalogChange.RevokePrivilege revoke -> access = access.withoutGrant(revoke.grant());
@@ -316,6 +318,7 @@ final class CatalogEditor {
       throw missing("collation", name);
     }
     collations = collations.without(name);
+    forget(collation.secured());
     for (TableDefinition table : tables.linked(Link.Kind.HAS_COLLATION, 0)) {
       if (table.columns().stream().anyMatch(column -> collation.isUsedBy(column.type()))) {
         throw needed("collation " + name, "table " + table.name());
@@ -348,8 +351,17 @@ final class CatalogEditor {
   }
 
   private void forget(SecuredObject.Kind kind, long id) {
-    touched.add(id);
-    access = access.without(SecuredObject.of(kind, id));
+    forget(SecuredObject.of(kind, id));
+  }
+
+  /** Removes the owner, the privileges and the comments of a dropped object. */
+  void forget(SecuredObject object) {
+    access = access.without(object);
+    if (object.id() == 0) {
+      commentsToCheck.add(Comment.on(object, "").key());
+    } else {
+      touched.add(object.id());
+    }
   }
 
   /** What replaces an object keeps its owner, its privileges, its comments and its triggers. */
@@ -589,8 +601,7 @@ final class CatalogEditor {
       throw needed("schema " + name, members.getFirst().toString());
     }
     schemas = schemas.without(name);
-    commentsToCheck.add(new Comment.Key(0, name, Comment.Kind.SCHEMA));
-    access = access.without(SecuredObject.schema(name));
+    forget(SecuredObject.schema(name));
   }
 
   private void dropIndex(long id) {

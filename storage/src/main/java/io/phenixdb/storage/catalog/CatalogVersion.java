@@ -121,6 +121,9 @@ public final class CatalogVersion implements Catalog {
         .forEach(each -> editor.collations = editor.collations.with(each.name(), each));
     editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
+    if (!contents.allOwners()) {
+      editor.access = InferredOwners.of(new CatalogVersion(contents.version(), editor));
+    }
     return new CatalogVersion(contents.version(), editor);
   }
 
@@ -158,7 +161,8 @@ public final class CatalogVersion implements Catalog {
         sharding.hasShards() ? sharding : null,
         access.restricted().stream()
             .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
-            .toList());
+            .toList(),
+        true);
   }
 
   /**

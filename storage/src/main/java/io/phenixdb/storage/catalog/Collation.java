@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeCollation;
 import org.jspecify.annotations.Nullable;
@@ -39,5 +40,10 @@ public record Collation(QualifiedName name, String locale, boolean deterministic
   /** Whether a type, its elements or any of its fields have this collation. */
   boolean isUsedBy(DataType type) {
     return type.parts().anyMatch(part -> equals(of(part)));
+  }
+
+  /** What its owner and its comment are kept under. */
+  public SecuredObject secured() {
+    return SecuredObject.collation(name.schema(), name.name());
   }
 }

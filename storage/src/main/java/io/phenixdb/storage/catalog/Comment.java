@@ -1,15 +1,18 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.collection.PersistentMap;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text of COMMENT ON for an object whose definition has no place for one. It exists as long as
  * its object does.
  *
  * @param ownerId the id of the object, or of the table or view that it is part of; 0 for a schema
- * @param name the name of a schema or of a part; else empty
+ * @param name the name of a schema, a collation or a part; else empty
  */
 public record Comment(Kind kind, long ownerId, String name, String text) {
   /** What a comment is about. */
@@ -21,7 +24,26 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
     INDEX,
     CONSTRAINT,
     TRIGGER,
-    POLICY
+    POLICY,
+    GRAPH,
+    SERVER,
+    COLLATION
+  }
+
+  /** The comment of an object. Tables, types and functions have theirs in their definitions. */
+  public static Comment on(SecuredObject object, String text) {
+    return new Comment(Kind.valueOf(object.kind().name()), object.id(), object.schema(), text);
+  }
+
+  /** The object that it is about, or a part of which it is about; null for a trigger. */
+  public @Nullable SecuredObject object() {
+    return switch (kind) {
+      case SCHEMA, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION ->
+          new SecuredObject(SecuredObject.Kind.valueOf(kind.name()), ownerId, name);
+      case VIEW_COLUMN -> SecuredObject.of(SecuredObject.Kind.VIEW, ownerId);
+      case INDEX, CONSTRAINT, POLICY -> SecuredObject.of(SecuredObject.Kind.TABLE, ownerId);
+      case TRIGGER -> null;
+    };
   }
 
   /** The object of a comment. The comments of a table and its parts are adjacent. */
@@ -55,9 +77,8 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
   boolean exists(Catalog catalog) {
     TableDefinition table = catalog.table(ownerId);
     return switch (kind) {
-      case SCHEMA -> catalog.hasSchema(name);
-      case VIEW, VIEW_COLUMN -> catalog.view(ownerId) != null;
-      case SEQUENCE -> catalog.sequence(ownerId) != null;
+      case SCHEMA, VIEW, VIEW_COLUMN, SEQUENCE, GRAPH, SERVER, COLLATION ->
+          new SecuredObjects(catalog).find(Objects.requireNonNull(object())) != null;
       case TRIGGER -> catalog.trigger(ownerId) != null;
       case INDEX -> table != null && catalog.hasIndex(table, name);
       case CONSTRAINT -> table != null && catalog.hasConstraint(table, name);

@@ -33,7 +33,7 @@ final class ForeignObjects {
         .tables
         .linked(Link.Kind.SERVER, serverId)
         .forEach(table -> requireSupported(catalog, table));
-    catalog.access = catalog.access.without(SecuredObject.of(SecuredObject.Kind.SERVER, serverId));
+    catalog.forget(SecuredObject.of(SecuredObject.Kind.SERVER, serverId));
   }
 
   /** Raises 2BP01 if the role of a user mapping is missing. */

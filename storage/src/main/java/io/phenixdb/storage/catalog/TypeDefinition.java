@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.RowType;
@@ -86,5 +87,10 @@ public record TypeDefinition(
         ? this
         : new TypeDefinition(
             id, name, type.with(current), nullable, defaultSql, checks, comment, baseId);
+  }
+
+  /** What its owner and its privileges are kept under. */
+  public SecuredObject secured() {
+    return SecuredObject.of(SecuredObject.Kind.TYPE, id);
   }
 }

@@ -1,10 +1,13 @@
 package io.phenixdb.storage.manifest;
 
+import io.phenixdb.storage.access.ObjectOwner;
 import io.phenixdb.storage.access.Privilege;
+import io.phenixdb.storage.access.PrivilegeGrant;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.CatalogContents;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -123,6 +126,7 @@ public final class ManifestFile {
    */
   private static long versionOf(CatalogContents catalog) {
     if (!catalog.restricted().isEmpty()
+        || hasNewKindOfObject(catalog)
         || foreignKeys(catalog)
             .anyMatch(key ->
                 key.childDisabled() || key.parentDisabled() || key.sortKeyColumns() != null)) {
@@ -181,6 +185,16 @@ public final class ManifestFile {
                 .anyMatch(column -> column.initial() != null)
             || foreignKeys(catalog).anyMatch(key -> key.onUpdate() != null || key.deferred());
     return isNewer ? SECOND_VERSION : FIRST_VERSION;
+  }
+
+  /** Whether an owner, a grant or a comment is for a kind of object that version 14 lacks. */
+  private static boolean hasNewKindOfObject(CatalogContents catalog) {
+    return Stream.concat(
+                catalog.owners().stream().map(ObjectOwner::object),
+                catalog.grants().stream().map(PrivilegeGrant::object))
+            .anyMatch(object -> !object.kind().hasOwnerInOldFormats())
+        || catalog.comments().stream()
+            .anyMatch(comment -> comment.kind().compareTo(Comment.Kind.GRAPH) >= 0);
   }
 
   private static boolean hasExtendedType(CatalogContents catalog) {

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Comment;
@@ -48,7 +49,12 @@ final class Descriptions {
     String text = comment.text();
     switch (comment.kind()) {
       case SCHEMA -> put(objects.schemaOid(comment.name()), "pg_namespace", 0, text);
-      case VIEW, SEQUENCE -> put(oid, "pg_class", 0, text);
+      case SERVER -> put(oid, "pg_foreign_server", 0, text);
+      case COLLATION ->
+          objects.catalog().collations().values().stream()
+              .filter(each -> each.secured().equals(comment.object()))
+              .forEach(each -> put(BuiltInCollations.oid(each), "pg_collation", 0, text));
+      case VIEW, SEQUENCE, GRAPH -> put(oid, "pg_class", 0, text);
       case TRIGGER -> put(oid, "pg_trigger", 0, text);
       case POLICY ->
           put(ObjectIds.named(comment.ownerId(), comment.name(), 0), "pg_policy", 0, text);
@@ -84,7 +90,9 @@ final class Descriptions {
             "pg_constraint",
             "pg_namespace",
             "pg_trigger",
-            "pg_policy")
+            "pg_policy",
+            "pg_collation",
+            "pg_foreign_server")
         .map(table -> of(oid, table, 0))
         .filter(Objects::nonNull)
         .findFirst()

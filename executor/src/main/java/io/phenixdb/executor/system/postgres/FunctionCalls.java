@@ -137,12 +137,16 @@ final class FunctionCalls implements CatalogCalls {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.onDatabase(all[0], (String) present(all[2]));
       }
-      // Whoever reaches the schema of a function or type may use it.
+
       case HAS_FUNCTION_PRIVILEGE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.onFunction(all[0], present(all[1]), (String) present(all[2]));
       }
-      case HAS_TYPE_PRIVILEGE, HAS_LANGUAGE_PRIVILEGE -> true;
+      case HAS_TYPE_PRIVILEGE -> {
+        @Nullable Object[] all = privileges.withRole(arguments, 3);
+        yield privileges.onType(all[0], present(all[1]), (String) present(all[2]));
+      }
+      case HAS_LANGUAGE_PRIVILEGE -> true;
       case PG_HAS_ROLE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.isMember(all[0], present(all[1]));

@@ -242,4 +242,9 @@ final class ObjectNames {
     }
     return objects.relation(oid);
   }
+
+  /** The OID of a type, or null. */
+  @Nullable Long type(String name) {
+    return types.find(name);
+  }
 }

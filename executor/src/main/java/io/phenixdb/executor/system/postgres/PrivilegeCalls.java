@@ -1,10 +1,12 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
@@ -93,6 +95,20 @@ final class PrivilegeCalls {
     FunctionDefinition found = oid == null ? null : objects.functions().get(oid);
     return found == null
         || any(role(role), SecuredObject.of(SecuredObject.Kind.FUNCTION, found.id()), privileges);
+  }
+
+  /**
+   * Whether a role has a privilege on a type or its arrays. Everybody may use the built-in ones.
+   */
+  boolean onType(@Nullable Object role, Object type, String privileges) {
+    Long oid = type instanceof Long number ? number : names.type((String) type);
+    if (oid == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT, "type \"" + type + "\" does not exist");
+    }
+    TypeDefinition found =
+        objects.types().get(ObjectIds.elementOf(oid) == 0 ? oid : ObjectIds.elementOf(oid));
+    return found == null || any(role(role), found.secured(), privileges);
   }
 
   /** Whether a role has one of some privileges on the database: superusers make schemas. */

@@ -136,7 +136,7 @@ final class RelationReader {
               ObjectIds.of(type.id()),
               type.name(),
               Relation.COMPOSITE,
-              null,
+              type.secured(),
               columns,
               null,
               null,

@@ -109,7 +109,9 @@ final class RelationRows {
           "relreplident",
           stored ? 'd' : 'n',
           "relacl",
-          AccessLists.of(objects, relation.secured()));
+          relation.kind() == Relation.COMPOSITE
+              ? null
+              : AccessLists.of(objects, relation.secured()));
     }
   }
 

@@ -106,6 +106,8 @@ final class TypeRows {
             objects.schemaOid(relation.name().schema()),
             "typowner",
             objects.principals().ownerOid(relation.secured()),
+            "typacl",
+            relation.hasRows() ? null : AccessLists.of(objects, relation.secured()),
             "typlen",
             -1,
             "typtype",
@@ -201,7 +203,7 @@ final class TypeRows {
     };
   }
 
-  private static void array(CatalogRows rows, long oid, String name, long schema, long element) {
+  private void array(CatalogRows rows, long oid, String name, long schema, long element) {
     rows.add(
         "oid",
         oid,
@@ -210,7 +212,10 @@ final class TypeRows {
         "typnamespace",
         schema,
         "typowner",
-        10,
+        objects
+            .principals()
+            .ownerOid(
+                objects.types().get(element) instanceof TypeDefinition own ? own.secured() : null),
         "typlen",
         -1,
         "typtype",
@@ -249,7 +254,9 @@ final class TypeRows {
         "typnamespace",
         schema,
         "typowner",
-        10,
+        objects.principals().ownerOid(type.secured()),
+        "typacl",
+        AccessLists.of(objects, type.secured()),
         "typlen",
         4,
         "typbyval",
@@ -292,7 +299,9 @@ final class TypeRows {
         "typnamespace",
         objects.schemaOid(type.name().schema()),
         "typowner",
-        10,
+        objects.principals().ownerOid(type.secured()),
+        "typacl",
+        AccessLists.of(objects, type.secured()),
         "typlen",
         known == null ? -1 : known.lengthBytes(),
         "typbyval",
@@ -391,7 +400,7 @@ final class TypeRows {
           "collnamespace",
           objects.schemaOid(collation.name().schema()),
           "collowner",
-          10,
+          objects.principals().ownerOid(collation.secured()),
           "collprovider",
           icu ? 'i' : collation.equals(BuiltInCollations.DEFAULT) ? 'd' : 'c',
           "collisdeterministic",

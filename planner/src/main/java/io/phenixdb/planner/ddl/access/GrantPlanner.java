@@ -4,12 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.access.GrantStatement;
 import io.phenixdb.parser.access.GrantTarget;
-import io.phenixdb.parser.routine.RoutineName;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.routine.RoutineNames;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.ForeignOptions;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.access.AccessControl;
@@ -22,22 +19,15 @@ import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -72,8 +62,10 @@ public final class GrantPlanner {
       roles(clauses);
     } else {
       for (SqlNode object : clauses.objects()) {
-        objects(target, (SqlIdentifier) object)
-            .forEach((secured, name) -> privileges(clauses, target, secured, name));
+        new SecuredNames(scope)
+            .resolve(target, (SqlIdentifier) object)
+            .forEach(secured ->
+                privileges(clauses, target, secured, new SecuredObjects(catalog).label(secured)));
       }
     }
     return DdlScope.changed(statement.title(), changes);
@@ -114,16 +106,29 @@ public final class GrantPlanner {
     }
   }
 
+  /** Revokes what was granted to some roles, and what they have granted. */
+  List<CatalogChange> revokeAll(List<String> roles, SqlNode place) {
+    for (PrivilegeGrant grant : access.grants()) {
+      if (roles.contains(grant.grantee()) || roles.contains(grant.grantor())) {
+        revoke(
+            new PrivilegeGrant(
+                grant.grantee(), grant.privilege(), grant.object(), false, grant.grantor()),
+            true,
+            place);
+      }
+    }
+    return changes;
+  }
+
   /** Takes a grant away; those that its grantee could make by it go with CASCADE only. */
   private void revoke(PrivilegeGrant grant, boolean cascade, SqlNode place) {
     changes.add(new CatalogChange.RevokePrivilege(grant));
     remaining = remaining.withoutGrant(grant);
-    for (PrivilegeGrant other : remaining.grants()) {
+    for (PrivilegeGrant other : remaining.on(grant.object()).grants()) {
       boolean depends =
           other.grantor().equals(grant.grantee())
               && other.privilege() == grant.privilege()
-              && other.object().equals(grant.object())
-              && remaining.grants().contains(other)
+              && remaining.on(grant.object()).grants().contains(other)
               && !remaining.mayGrant(other.grantor(), other.privilege(), other.object());
       if (depends && !cascade) {
         throw StatementErrors.at(
@@ -158,99 +163,6 @@ public final class GrantPlanner {
             "its privileges are " + kind.privileges());
       }
       found.add(privilege);
-    }
-    return found;
-  }
-
-  /** What a name after ON stands for, each with its name. */
-  Map<SecuredObject, String> objects(GrantTarget target, SqlIdentifier name) {
-    return switch (target) {
-      case RELATION -> Map.of(relation(name), CatalogNames.text(name));
-      case SCHEMA -> Map.of(SecuredObject.schema(schema(name)), CatalogNames.text(name));
-      case SEQUENCE -> {
-        SequenceDefinition sequence = scope.names().find(name, catalog::sequence);
-        if (sequence == null) {
-          throw StatementErrors.at(
-              name,
-              SqlState.UNDEFINED_TABLE,
-              "sequence \"" + CatalogNames.text(name) + "\" does not exist");
-        }
-        yield Map.of(SecuredObject.of(Kind.SEQUENCE, sequence.id()), CatalogNames.text(name));
-      }
-      case GRAPH -> {
-        PropertyGraphDefinition graph = scope.names().graph(name);
-        yield Map.of(SecuredObject.of(Kind.GRAPH, graph.id()), CatalogNames.text(name));
-      }
-      case SERVER ->
-          Map.of(
-              SecuredObject.of(Kind.SERVER, ForeignOptions.server(scope, name).id()),
-              CatalogNames.text(name));
-      case ALL_TABLES -> allTables(schema(name));
-      case ALL_SEQUENCES ->
-          allOf(
-              Kind.SEQUENCE,
-              schema(name),
-              catalog.sequences().values(),
-              SequenceDefinition::id,
-              SequenceDefinition::name);
-      case FUNCTION ->
-          Map.of(
-              SecuredObject.of(
-                  Kind.FUNCTION, new RoutineNames(scope).required((RoutineName) name).id()),
-              CatalogNames.text(name));
-      case ALL_FUNCTIONS ->
-          allOf(
-              Kind.FUNCTION,
-              schema(name),
-              catalog.functions(),
-              FunctionDefinition::id,
-              FunctionDefinition::name);
-    };
-  }
-
-  /** A table or view; PostgreSQL takes the name of a sequence here, too. */
-  private SecuredObject relation(SqlIdentifier name) {
-    SequenceDefinition sequence = scope.names().find(name, catalog::sequence);
-    if (sequence != null) {
-      return SecuredObject.of(Kind.SEQUENCE, sequence.id());
-    }
-    ViewDefinition view = scope.names().find(name, catalog::view);
-    return view != null
-        ? SecuredObject.of(Kind.VIEW, view.id())
-        : SecuredObject.of(Kind.TABLE, scope.names().table(name).id());
-  }
-
-  private String schema(SqlIdentifier name) {
-    String schema = scope.context().schemaNamed(CatalogNames.last(name));
-    scope.names().requireOwnSchema(name, schema);
-    return schema;
-  }
-
-  private Map<SecuredObject, String> allTables(String schema) {
-    Map<SecuredObject, String> found =
-        allOf(
-            Kind.TABLE,
-            schema,
-            catalog.tables().values(),
-            TableDefinition::id,
-            TableDefinition::name);
-    found.putAll(
-        allOf(
-            Kind.VIEW, schema, catalog.views().values(), ViewDefinition::id, ViewDefinition::name));
-    return found;
-  }
-
-  private static <T> Map<SecuredObject, String> allOf(
-      Kind kind,
-      String schema,
-      Collection<T> objects,
-      ToLongFunction<T> id,
-      Function<T, QualifiedName> name) {
-    Map<SecuredObject, String> found = new LinkedHashMap<>();
-    for (T object : objects) {
-      if (name.apply(object).schema().equals(schema)) {
-        found.put(SecuredObject.of(kind, id.applyAsLong(object)), name.apply(object).toString());
-      }
     }
     return found;
   }

@@ -131,6 +131,7 @@ public final class RolePlanner {
         continue;
       }
       requireRoleRight(known(name).superuser());
+      var _ = access.withoutRole(text); // Raises 2BP01.
       changes.add(new CatalogChange.DropRole(text));
     }
     return new Command.ChangeCatalog(

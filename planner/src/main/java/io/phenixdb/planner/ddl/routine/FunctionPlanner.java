@@ -9,6 +9,7 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.follow.DependentTexts;
@@ -56,6 +57,7 @@ public final class FunctionPlanner {
         temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
     FunctionDefinition fresh = definition(0, name, clauses, null);
     check(statement, fresh);
+    var _ = fresh.withTypes(this::usable);
     FunctionDefinition known = names.twin(fresh);
     if (known != null) {
       requireReplaceable(statement, known, fresh);
@@ -244,5 +246,13 @@ public final class FunctionPlanner {
             statement.title(),
             "function \"" + CatalogNames.text(drop.names().getFirst()) + "\" does not exist")
         : DdlScope.changed(statement.title(), changes);
+  }
+
+  /** A type of a signature; 42501 without USAGE on it. */
+  private String usable(String type) {
+    List<String> name = TypeReference.of(type).names();
+    new AccessCheck(scope.context())
+        .requireType(name.isEmpty() ? null : scope.context().findType(name));
+    return type;
   }
 }

@@ -119,7 +119,7 @@ public final class Partitions {
   }
 
   /** A DROP that takes the rows of partitions along whose tables stay. */
-  static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
+  public static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
     Set<Long> viewIds = new LinkedHashSet<>();
     Map<Long, TableDefinition> tables = new HashMap<>();
     scope.catalog().tables().values().forEach(table -> tables.put(table.id(), table));

@@ -77,7 +77,7 @@ public final class TableDraft {
   /** Where the rows of a foreign table are, or null. */
   public @Nullable ForeignTable foreign;
 
-  @Nullable String comment;
+  public @Nullable String comment;
   @Nullable OnCommit onCommit;
 
   /** A table without columns. */

@@ -1,11 +1,13 @@
-package io.phenixdb.planner.ddl.table;
+package io.phenixdb.planner.ddl.access;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.access.GrantTarget;
 import io.phenixdb.parser.ddl.CommentOn;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
+import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.syntax.Selects;
@@ -59,11 +61,10 @@ public final class CommentPlanner {
           case COLUMN -> ofColumn();
           case VIEW ->
               put(Comment.Kind.VIEW, find(catalog::view, SqlState.UNDEFINED_TABLE).id(), "");
-          case SEQUENCE ->
-              put(
-                  Comment.Kind.SEQUENCE,
-                  find(catalog::sequence, SqlState.UNDEFINED_TABLE).id(),
-                  "");
+          case SEQUENCE -> of(GrantTarget.SEQUENCE);
+          case PROPERTY_GRAPH -> of(GrantTarget.GRAPH);
+          case SERVER -> of(GrantTarget.SERVER);
+          case COLLATION -> of(GrantTarget.COLLATION);
           case INDEX ->
               put(
                   Comment.Kind.INDEX,
@@ -72,10 +73,10 @@ public final class CommentPlanner {
           case TYPE, DOMAIN ->
               new CatalogChange.PutType(
                   find(catalog::type, SqlState.UNDEFINED_OBJECT).withComment(text));
-          case SCHEMA -> ofSchema();
+          case SCHEMA -> of(GrantTarget.SCHEMA);
           case TRIGGER -> ofTrigger(requireNonNull(statement.table()));
           case CONSTRAINT, POLICY -> ofPart(scope.names().table(requireNonNull(statement.table())));
-          case PROPERTY_GRAPH, SERVER, TIER, COLLATION -> null;
+          case TIER -> null;
         };
     return change == null
         ? DdlScope.skipped(statement.title(), "comments are not kept for this kind of object")
@@ -105,9 +106,8 @@ public final class CommentPlanner {
   }
 
   private @Nullable TableDefinition tableOfIndex(QualifiedName index) {
-    return catalog.tables().values().stream()
-        .filter(table ->
-            table.name().schema().equals(index.schema()) && catalog.hasIndex(table, index.name()))
+    return Catalog.inSchema(catalog.tables(), index.schema()).values().stream()
+        .filter(table -> catalog.hasIndex(table, index.name()))
         .findFirst()
         .orElse(null);
   }
@@ -118,12 +118,10 @@ public final class CommentPlanner {
     return new CatalogChange.AlterTable(draft.definition());
   }
 
-  private CatalogChange ofSchema() {
-    String schema = scope.context().schemaNamed(CatalogNames.last(name));
-    if (!catalog.schemas().contains(schema)) {
-      throw missing(SqlState.INVALID_SCHEMA_NAME);
-    }
-    return put(Comment.Kind.SCHEMA, 0, schema);
+  private CatalogChange of(GrantTarget target) {
+    return new CatalogChange.PutComment(
+        Comment.on(
+            new SecuredNames(scope).resolve(target, name).getFirst(), text == null ? "" : text));
   }
 
   private CatalogChange ofTrigger(SqlIdentifier relation) {

@@ -1,0 +1,75 @@
+package io.phenixdb.parser.access;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code REASSIGN OWNED BY role, ... TO role} and {@code DROP OWNED BY role, ... [CASCADE]}. */
+public final class OwnedStatement extends Statement {
+  private final SqlNodeList roles;
+  private final @Nullable SqlIdentifier newOwner;
+  private final boolean cascade;
+
+  OwnedStatement(
+      SqlParserPos position, SqlNodeList roles, @Nullable SqlIdentifier newOwner, boolean cascade) {
+    super(position);
+    this.roles = roles;
+    this.newOwner = newOwner;
+    this.cascade = cascade;
+  }
+
+  /** Returns the present owners. */
+  public SqlNodeList roles() {
+    return roles;
+  }
+
+  /** Returns the new owner; null for DROP OWNED. */
+  public @Nullable SqlIdentifier newOwner() {
+    return newOwner;
+  }
+
+  /** Returns whether dependent objects are dropped too. */
+  public boolean cascade() {
+    return cascade;
+  }
+
+  @Override
+  public String title() {
+    return newOwner == null ? "DROP OWNED" : "REASSIGN OWNED";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(roles, newOwner);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new OwnedStatement(
+        position, children.list(0), newOwner == null ? null : children.name(1), cascade);
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(cascade);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title() + " BY");
+    Texts.commaList(writer, roles);
+    if (newOwner != null) {
+      Texts.clause(writer, "TO", newOwner);
+    }
+    Texts.wordsIf(cascade, writer, "CASCADE");
+  }
+}
