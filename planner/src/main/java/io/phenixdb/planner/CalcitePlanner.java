@@ -41,6 +41,7 @@ import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
@@ -62,9 +63,10 @@ import org.jspecify.annotations.Nullable;
  * The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe.
  *
  * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
- * that planning reads, and the catalog and statistics versions. A kept plan is made anew when a
- * table that it reads has grown or shrunk to another order of magnitude, since the plan was chosen
- * by its size. Statements that differ only in literals share the plans of their template.
+ * that planning reads, and the statistics version. A kept plan is made anew when one of its lookups
+ * in the catalog has another result, or when a table that it reads has grown or shrunk to another
+ * order of magnitude, since the plan was chosen by its size. Statements that differ only in
+ * literals share the plans of their template.
  */
 public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;
@@ -105,7 +107,6 @@ public final class CalcitePlanner implements StatementPlanner {
       Object statement,
       String user,
       List<String> searchPath,
-      long catalogVersion,
       long statisticsVersion,
       Corrections corrections,
       boolean rewrites,
@@ -119,7 +120,6 @@ public final class CalcitePlanner implements StatementPlanner {
           statement,
           context.user(),
           context.searchPath(),
-          context.catalog().version(),
           context.statistics().version(),
           context.statistics().corrections(),
           context.rewrites(),
@@ -135,10 +135,12 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   /** The plan of a template for some values; null when the template has none. */
-  private record CachedTemplate(@Nullable TemplatePlan plan, Map<Long, Integer> magnitudes) {}
+  private record CachedTemplate(
+      @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, CatalogReads reads) {}
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
-  private record Cached(PlannedStatement statement, Map<Long, Integer> magnitudes) {}
+  private record Cached(
+      PlannedStatement statement, Map<Long, Integer> magnitudes, CatalogReads reads) {}
 
   /** The number of parameters in a statement, which need not have a plan. */
   public static int parameterCount(String sql) {
@@ -168,17 +170,21 @@ public final class CalcitePlanner implements StatementPlanner {
     Key key = new Key(List.of(sql, casts), context);
     if (cacheable) {
       Cached cached = cache.getIfPresent(key);
-      if (cached != null && stillFits(cached.magnitudes(), context)) {
+      if (cached != null
+          && cached.reads().holdIn(context.catalog())
+          && stillFits(cached.magnitudes(), context)) {
         return cached.statement();
       }
     }
-    PlannedStatement planned = planAnew(sql, context, casts, new SampleValues(List.of()));
+    var computed =
+        context.recording(recorded -> planAnew(sql, recorded, casts, new SampleValues(List.of())));
+    PlannedStatement planned = computed.value();
     PhysicalPlan plan = physicalPlan(planned);
     if (cacheable
         && plan != null
         && !FileReads.in(plan)
         && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
-      cache.put(key, new Cached(planned, magnitudes(planned, context)));
+      cache.put(key, new Cached(planned, magnitudes(planned, context), computed.reads()));
     }
     return planned;
   }
@@ -208,13 +214,27 @@ public final class CalcitePlanner implements StatementPlanner {
     List<CachedTemplate> kept = new ArrayList<>();
     for (CachedTemplate cached : templatePlans.get(key, unused -> List.of())) {
       TemplatePlan plan = cached.plan();
-      if (stillFits(cached.magnitudes(), context)) {
+      if (cached.reads().holdIn(context.catalog()) && stillFits(cached.magnitudes(), context)) {
         if (plan == null || plan.estimates().holdFor(template.values())) {
           return plan;
         }
         kept.add(cached);
       }
     }
+    var computed = context.recording(recorded -> planTemplate(template, recorded));
+    TemplatePlan plan = computed.value().plan();
+    // A refusal holds for all values, so it goes behind the plans that were accepted.
+    kept.add(
+        plan == null ? kept.size() : 0,
+        new CachedTemplate(
+            plan, magnitudes(computed.value().written(), context), computed.reads()));
+    templatePlans.put(key, kept.stream().limit(PLANS_A_TEMPLATE).toList());
+    return plan;
+  }
+
+  private record PlannedTemplate(PlannedStatement written, @Nullable TemplatePlan plan) {}
+
+  private PlannedTemplate planTemplate(LiteralTemplate template, PlanningContext context) {
     TemplatePlanner.Planning planning =
         (sql, casts, sample, trace) ->
             translating(
@@ -225,12 +245,7 @@ public final class CalcitePlanner implements StatementPlanner {
     TypingTrace meaning = new TypingTrace();
     PlannedStatement written =
         planning.plan(template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning);
-    TemplatePlan plan = templates.plan(template, written, meaning, planning);
-    // A refusal holds for all values, so it goes behind the plans that were accepted.
-    kept.add(
-        plan == null ? kept.size() : 0, new CachedTemplate(plan, magnitudes(written, context)));
-    templatePlans.put(key, kept.stream().limit(PLANS_A_TEMPLATE).toList());
-    return plan;
+    return new PlannedTemplate(written, templates.plan(template, written, meaning, planning));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -103,9 +104,7 @@ public record PlanningContext(
           .toList();
     }
     List<String> first =
-        catalog.schemas().contains(temporarySchema)
-            ? List.of(temporarySchema, schema)
-            : List.of(schema);
+        catalog.hasSchema(temporarySchema) ? List.of(temporarySchema, schema) : List.of(schema);
     return laterSchemas.isEmpty()
         ? first
         : Stream.concat(first.stream(), laterSchemas.stream()).toList();
@@ -139,16 +138,14 @@ public record PlanningContext(
     if (name.equals(POSTGRES_TEMPORARY_SCHEMA) && !temporarySchema.isEmpty()) {
       return temporarySchema;
     }
-    return name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.schemas().contains(name)
+    return name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.hasSchema(name)
         ? Catalog.DEFAULT_SCHEMA
         : name;
   }
 
   /** Whether the session gives the default schema this name, so that it cannot be another's. */
   public boolean isDefaultSchema(String name) {
-    return dialect.isPostgres()
-        && name.equals(POSTGRES_DEFAULT_SCHEMA)
-        && !catalog.schemas().contains(name);
+    return dialect.isPostgres() && name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.hasSchema(name);
   }
 
   /** The type of a name that users have defined, or null; the default schema's is always found. */
@@ -161,34 +158,22 @@ public record PlanningContext(
 
   /** The same with a table that exists in the statement alone and has no rows yet. */
   public PlanningContext withTable(TableDefinition table) {
-    TableStatistics known = new StatisticsWithoutTable(statistics, table.id());
+    return with(catalog.withDraft(table), new StatisticsWithoutTable(statistics, table.id()));
+  }
+
+  /** The same for plans that only verify a definition: they do not ask foreign servers. */
+  public PlanningContext withoutForeignSources() {
+    return with(catalog, new LocalStatistics(statistics));
+  }
+
+  private PlanningContext with(Catalog other, TableStatistics known) {
     return new PlanningContext(
-        catalog.withDraft(table),
+        other,
         schema,
         laterSchemas,
         temporarySchema,
         user,
         known,
-        newObjectId,
-        internal,
-        rewrites,
-        dialect,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        definition,
-        token);
-  }
-
-  /** The same for plans that only verify a definition: they do not ask foreign servers. */
-  public PlanningContext withoutForeignSources() {
-    return new PlanningContext(
-        catalog,
-        schema,
-        laterSchemas,
-        temporarySchema,
-        user,
-        new LocalStatistics(statistics),
         newObjectId,
         internal,
         rewrites,
@@ -258,6 +243,11 @@ public record PlanningContext(
         generatedKeys,
         definition,
         token);
+  }
+
+  /** Plans something, and records what that looks up in the catalog. */
+  public <T> CatalogReads.Computed<T> recording(Function<PlanningContext, T> planning) {
+    return CatalogReads.during(catalog, recorded -> planning.apply(with(recorded, statistics)));
   }
 
   /** The same for text in another dialect. */

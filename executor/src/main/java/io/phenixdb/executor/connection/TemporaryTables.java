@@ -47,8 +47,8 @@ public final class TemporaryTables {
     if (!committed) {
       return;
     }
-    for (TableDefinition table : List.copyOf(catalog.tables().values())) {
-      if (table.name().schema().equals(schema) && table.onCommit() != null) {
+    for (TableDefinition table : Catalog.inSchema(catalog.tables(), schema).values()) {
+      if (table.onCommit() != null) {
         switch (table.onCommit()) {
           case DELETE_ROWS -> transaction.truncate(table);
           case DROP ->

@@ -67,7 +67,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
     while (worked && !engine.defersToLeader() && !Thread.currentThread().isInterrupted()) {
       worked = false;
       Set<Key> present = new HashSet<>();
-      for (TableDefinition table : engine.catalog().tables().values()) {
+      for (TableDefinition table : engine.catalog().tablesWithExpressions()) {
         for (ColumnDefinition column : table.columns()) {
           String text = LaterEmbedding.textOf(column);
           if (text != null && !table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {

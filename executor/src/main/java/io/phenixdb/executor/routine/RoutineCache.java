@@ -16,12 +16,15 @@ import io.phenixdb.planner.physical.Effects;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.RoutineTypes;
+import io.phenixdb.storage.catalog.CatalogReads.Computed;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.type.DataType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +40,9 @@ public final class RoutineCache {
   private final StatementPlanner planner;
   private final PlanRunner runner;
   private final SessionStatistics statistics;
-  private final Map<Key, Prepared> plans = recent();
-  private final Map<Key, DeclaredType> types = recent();
-  private final Map<Key, Boolean> domains = recent();
+  private final Map<Key, Computed<Prepared>> plans = recent();
+  private final Map<Key, Computed<DeclaredType>> types = recent();
+  private final Map<Key, Computed<Boolean>> domains = recent();
   private final Map<FunctionDefinition, Body> bodies = recent();
   private long lastAnonymous;
 
@@ -51,7 +54,7 @@ public final class RoutineCache {
   private record Key(
       long owner,
       Sql sql,
-      long catalogVersion,
+      Dialect dialect,
       String user,
       List<String> searchPath,
       @Nullable DefinitionScope definition,
@@ -61,7 +64,7 @@ public final class RoutineCache {
       return new Key(
           owner,
           sql,
-          context.catalog().version(),
+          context.dialect(),
           context.user(),
           context.searchPath(),
           context.definition(),
@@ -161,19 +164,35 @@ public final class RoutineCache {
   }
 
   DeclaredType type(String text, PlanningContext context) {
-    return types.computeIfAbsent(
-        Key.of(0, new Sql(text, 0), context), key -> planner.declaredType(text, context));
+    return cached(types, text, context, planner::declaredType);
   }
 
   boolean isDomain(String text, PlanningContext context) {
-    return domains.computeIfAbsent(
-        Key.of(0, new Sql(text, 0), context), key -> RoutineTypes.isDomain(text, context));
+    return cached(domains, text, context, RoutineTypes::isDomain);
+  }
+
+  private static <T> T cached(
+      Map<Key, Computed<T>> cache,
+      String text,
+      PlanningContext context,
+      BiFunction<String, PlanningContext, T> planning) {
+    Key key = Key.of(0, new Sql(text, 0), context);
+    Computed<T> known = cache.get(key);
+    if (known == null || !known.reads().holdIn(context.catalog())) {
+      known = context.recording(recorded -> planning.apply(text, recorded));
+      cache.put(key, known);
+    }
+    return known.value();
   }
 
   /** The plan that was made last for a statement, if it is recent; else null. */
   @Nullable Prepared find(long owner, Sql sql, PlanningContext context) {
-    Prepared found = plans.get(Key.of(owner, sql, context));
-    return found != null && System.nanoTime() - found.plannedNanos() < VALID_NANOS ? found : null;
+    Computed<Prepared> found = plans.get(Key.of(owner, sql, context));
+    return found != null
+            && System.nanoTime() - found.value().plannedNanos() < VALID_NANOS
+            && found.reads().holdIn(context.catalog())
+        ? found.value()
+        : null;
   }
 
   /**
@@ -181,7 +200,9 @@ public final class RoutineCache {
    * once.
    */
   Prepared prepare(long owner, Sql sql, PlanningContext context, Scope scope) {
-    EmbeddedPlan plan = planner.plan(sql.text(), context, scope);
+    Computed<EmbeddedPlan> computed =
+        context.recording(recorded -> planner.plan(sql.text(), recorded, scope));
+    EmbeddedPlan plan = computed.value();
     StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
     long now = System.nanoTime();
     Prepared prepared =
@@ -209,7 +230,7 @@ public final class RoutineCache {
           default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
         };
     if (prepared.query() != null || prepared.modification() != null) {
-      plans.put(Key.of(owner, sql, context), prepared);
+      plans.put(Key.of(owner, sql, context), new Computed<>(prepared, computed.reads()));
     }
     return prepared;
   }

@@ -38,7 +38,7 @@ public final class TextQueries {
   }
 
   private static TextIndexDefinition index(long id, Catalog catalog) {
-    for (TableDefinition table : catalog.tables().values()) {
+    if (catalog.tableOfIndex(id) instanceof TableDefinition table) {
       for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
         if (index.id() == id) {
           return index;

@@ -85,8 +85,7 @@ public final class BackgroundRefresh {
     Catalog catalog = engine.catalog();
     attempts.keySet().removeIf(viewId -> catalog.table(viewId) == null);
     List<TableDefinition> views =
-        catalog.tables().values().stream()
-            .filter(table -> table.continuous() != null)
+        catalog.continuousAggregates().stream()
             .sorted(Comparator.comparingLong(TableDefinition::id))
             .toList();
     for (TableDefinition view : views) {

@@ -47,7 +47,7 @@ final class ContinuousViews {
 
   /** The part of a view that has a name in {@link AggregateQueries#SCHEMA}, or null. */
   @Nullable Supplier<BoundQuery> part(String name) {
-    for (TableDefinition view : user.context().catalog().tables().values()) {
+    for (TableDefinition view : user.context().catalog().continuousAggregates()) {
       TableDefinition stale = StaleTable.of(view);
       if (stale == null) {
         continue;

@@ -90,9 +90,8 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
     List<Long> reached = new ArrayList<>(List.of(change.table().id()));
     for (int i = 0; i < reached.size(); i++) {
       long parent = reached.get(i);
-      for (TableDefinition table : catalog.tables().values()) {
-        if (table.foreignKeys().stream().anyMatch(key -> key.referencedTableId() == parent)
-            && !reached.contains(table.id())) {
+      for (TableDefinition table : catalog.childrenOf(parent)) {
+        if (!reached.contains(table.id())) {
           reached.add(table.id());
         }
       }

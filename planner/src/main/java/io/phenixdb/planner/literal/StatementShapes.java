@@ -29,10 +29,10 @@ public final class StatementShapes {
   private static final int MAX_LITERALS = 256;
 
   private final Cache<String, Shape> shapes = Caffeine.newBuilder().maximumSize(MAX_SHAPES).build();
-  private volatile IndexLiterals indexLiterals = new IndexLiterals(-1, Set.of());
+  private volatile IndexLiterals indexLiterals = new IndexLiterals(List.of(), Set.of());
 
   /** The texts of the literals in partial indexes and generated columns of a catalog version. */
-  private record IndexLiterals(long catalogVersion, Set<String> texts) {}
+  private record IndexLiterals(List<TableDefinition> tables, Set<String> texts) {}
 
   private static final class Shape {
     final String text;
@@ -111,9 +111,10 @@ public final class StatementShapes {
 
   private Set<String> indexLiterals(Catalog catalog) {
     IndexLiterals known = indexLiterals;
-    if (known.catalogVersion != catalog.version()) {
+    List<TableDefinition> tables = catalog.tablesWithExpressions();
+    if (known.tables != tables) {
       Set<String> texts = new HashSet<>();
-      for (TableDefinition table : catalog.tables().values()) {
+      for (TableDefinition table : tables) {
         for (ColumnDefinition column : table.columns()) {
           String expression = column.generationSql();
           if (expression != null) {
@@ -124,7 +125,7 @@ public final class StatementShapes {
           }
         }
       }
-      known = new IndexLiterals(catalog.version(), texts);
+      known = new IndexLiterals(tables, texts);
       indexLiterals = known;
     }
     return known.texts;

@@ -70,7 +70,7 @@ public final class CatalogNames {
 
   /** Whether temporary tables have their schema already. */
   public boolean hasTemporarySchema() {
-    return catalog.schemas().contains(temporarySchema);
+    return catalog.hasSchema(temporarySchema);
   }
 
   /** Refuses a schema that does not exist (3F000) or that the engine computes (42602). */
@@ -81,7 +81,7 @@ public final class CatalogNames {
           SqlState.INVALID_NAME,
           "schema " + name + " is read only and holds no own objects");
     }
-    if (!catalog.schemas().contains(name)) {
+    if (!catalog.hasSchema(name)) {
       throw StatementErrors.at(
           place, SqlState.INVALID_SCHEMA_NAME, "schema \"" + name + "\" does not exist");
     }
@@ -89,7 +89,7 @@ public final class CatalogNames {
 
   /** Whether the engine computes the tables of a schema: users may have made one of that name. */
   public boolean isSystemSchema(String name) {
-    return SYSTEM_SCHEMAS.contains(name) && !catalog.schemas().contains(name);
+    return SYSTEM_SCHEMAS.contains(name) && !catalog.hasSchema(name);
   }
 
   /** The base table of a name; 42P01 where there is none. */

@@ -33,9 +33,7 @@ public final class UserFunctionNames {
    * are older than the definition.
    */
   public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
-    if (context.catalog().functions().isEmpty()
-        || !(node instanceof SqlCall call)
-        || !(call.getOperator() instanceof SqlFunction function)) {
+    if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
       return List.of();
     }
     SqlIdentifier name = function.getSqlIdentifier();

@@ -87,7 +87,7 @@ public final class RoutineTypes {
   public static boolean isDomain(String written, PlanningContext context) {
     String text = TypeReference.Collated.of(written).type();
     TypeReference.Kind kind = TypeReference.of(text).kind();
-    return !context.catalog().types().isEmpty()
+    return context.catalog().hasTypes()
         && kind != TypeReference.Kind.TYPE_OF
         && kind != TypeReference.Kind.ROW_OF
         && DomainValue.domainId(StoredSql.type(text).getTypeNameSpec(), context) != 0;

@@ -276,4 +276,9 @@ public interface Catalog {
 
   /** The triggers that call a function. */
   List<TriggerDefinition> triggersCalling(long functionId);
+
+  /** Whether users have defined any type. */
+  default boolean hasTypes() {
+    return !types().isEmpty();
+  }
 }

@@ -136,8 +136,7 @@ final class CallBinder {
     }
     PlanningContext context = binder.relations().context();
     String schema = context.schemaNamed(name.names.get(name.names.size() - 2));
-    return SystemTableDefinitions.SCHEMAS.contains(schema)
-        || context.catalog().schemas().contains(schema);
+    return SystemTableDefinitions.SCHEMAS.contains(schema) || context.catalog().hasSchema(schema);
   }
 
   /** The name of a type is a cast to it. */

@@ -251,8 +251,8 @@ public final class Alteration {
 
   /** The comments of constraints and indexes that are renamed, or dropped and created again. */
   private List<CatalogChange> comments(boolean rebuilds) {
-    return scope.catalog().comments().stream()
-        .filter(comment -> comment.ownerId() == table.id() && comment.kind() != Comment.Kind.POLICY)
+    return scope.catalog().commentsOf(table.id()).stream()
+        .filter(comment -> comment.kind() != Comment.Kind.POLICY)
         .filter(comment -> rebuilds || renamed.containsKey(comment.name()))
         .map(comment ->
             comment.movedTo(table.id(), renamed.getOrDefault(comment.name(), comment.name())))

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Gives foreign keys new sort keys when the collation of their referenced column changes. Each is
@@ -25,7 +26,12 @@ final class CollatedReferences {
 
   /** Follows the collations that a table's draft has changed. */
   void follow(Alteration parent) {
-    for (TableDefinition table : scope.catalog().tables().values()) {
+    for (TableDefinition table :
+        Stream.concat(
+                Stream.of(parent.table),
+                scope.catalog().childrenOf(parent.table.id()).stream()
+                    .filter(child -> child.id() != parent.table.id()))
+            .toList()) {
       Alteration child = table.id() == parent.table.id() ? parent : new Alteration(scope, table);
       List<ForeignKeyDefinition> old = List.copyOf(child.draft.foreignKeys);
       child.draft.foreignKeys.replaceAll(key ->

@@ -32,7 +32,7 @@ public record StoredRowValues(
     DdlScope scope, SqlNode place, TypeDefinition type, Set<String> dropped) {
 
   private List<TableDefinition> tables() {
-    return scope.catalog().tables().values().stream()
+    return scope.catalog().tablesUsing(type.id()).stream()
         .filter(table -> table.columns().stream().anyMatch(this::stores))
         .toList();
   }

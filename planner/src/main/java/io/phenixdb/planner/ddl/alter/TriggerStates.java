@@ -69,9 +69,8 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
     alteration.draft.foreignKeys.replaceAll(
         key -> asParent(key.disabled(disables(), key.parentDisabled())));
     boolean any = !alteration.draft.foreignKeys.isEmpty();
-    for (TableDefinition child : scope.catalog().tables().values()) {
-      if (child.id() != id
-          && child.foreignKeys().stream().anyMatch(key -> key.referencedTableId() == id)) {
+    for (TableDefinition child : scope.catalog().childrenOf(id)) {
+      if (child.id() != id) {
         alteration.after.add(
             new CatalogChange.AlterTable(
                 child.withForeignKeys(child.foreignKeys().stream().map(this::asParent).toList())));

@@ -186,7 +186,10 @@ public final class TriggerPlanner {
   }
 
   private @Nullable TriggerDefinition find(Subject table, String name) {
-    return scope.catalog().triggers().stream()
+    return scope
+        .catalog()
+        .triggersOf(table.table() == null ? table.id() : table.table().id())
+        .stream()
         .filter(trigger -> trigger.relationId() == table.id() && trigger.name().equals(name))
         .findFirst()
         .orElse(null);

@@ -198,7 +198,7 @@ public final class DomainPlanner {
   /** The change, and an UPDATE of each column of the domain to what it is, which checks it. */
   private Command verified(String title, TypeDefinition domain) {
     List<String> updates = new ArrayList<>();
-    for (TableDefinition table : scope.catalog().tables().values()) {
+    for (TableDefinition table : scope.catalog().tablesHolding(domain.id())) {
       for (ColumnDefinition column : table.columns()) {
         if (!table.isForeign() && satisfies(column.type(), column.domainId(), domain)) {
           String name = Identifiers.text(column.name());

@@ -19,6 +19,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ public final class Partitions {
    * refuse (0A000).
    */
   static Command.SomeRows rows(SqlNode place, TableDefinition table, long viewId, DdlScope scope) {
-    for (TableDefinition other : scope.catalog().tables().values()) {
+    for (TableDefinition other : scope.catalog().childrenOf(table.id())) {
       if (Dependencies.foreignKeys(other, table.id())
           .anyMatch(key ->
               key.onDelete() != ForeignKeyDefinition.ReferentialAction.NO_ACTION
@@ -107,12 +108,16 @@ public final class Partitions {
   /** A table's new definition, and those of the default partitions, which follow from it. */
   static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
-    for (ViewDefinition view : catalog.views().values()) {
-      List<Partition> path = partitioning(table).path(view.id());
-      if (path.stream().anyMatch(Partition::isDefault)) {
+    for (Partition partition :
+        partitioning(table)
+            .all()
+            .filter(Partition::isDefault)
+            .flatMap(each -> partitioning(table).with(List.of(each)).all())
+            .distinct()
+            .toList()) {
+      if (catalog.view(partition.viewId()) instanceof ViewDefinition view) {
         changes.add(
-            new CatalogChange.CreateView(
-                PartitionViews.of(table, path.getLast(), view.name()), true));
+            new CatalogChange.CreateView(PartitionViews.of(table, partition, view.name()), true));
       }
     }
     return changes;
@@ -122,12 +127,12 @@ public final class Partitions {
   public static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
     Set<Long> viewIds = new LinkedHashSet<>();
     Map<Long, TableDefinition> tables = new HashMap<>();
-    scope.catalog().tables().values().forEach(table -> tables.put(table.id(), table));
+    Set<Long> droppedTables = new HashSet<>();
     for (CatalogChange change : drop.changes()) {
       switch (change) {
         case CatalogChange.DropView dropped -> viewIds.add(dropped.viewId());
         case CatalogChange.AlterTable alter -> tables.put(alter.table().id(), alter.table());
-        case CatalogChange.DropTable dropped -> tables.remove(dropped.tableId());
+        case CatalogChange.DropTable dropped -> droppedTables.add(dropped.tableId());
         default -> {}
       }
     }
@@ -135,21 +140,21 @@ public final class Partitions {
     Set<TableDefinition> losing = new LinkedHashSet<>();
     for (long viewId : viewIds) {
       TableDefinition table = scope.catalog().partitioned(viewId);
-      if (table != null && tables.get(table.id()) instanceof TableDefinition staying) {
+      if (table != null && !droppedTables.contains(table.id())) {
         List<Partition> path = partitioning(table).path(viewId);
         if (path.size() == 1 || !viewIds.contains(path.get(path.size() - 2).viewId())) {
           rows.add(rows(place, table, viewId, scope));
         }
-        losing.add(staying);
+        losing.add(tables.getOrDefault(table.id(), table));
       }
     }
     if (rows.isEmpty()) {
       return drop;
     }
     List<CatalogChange> changes = new ArrayList<>(drop.changes());
-    scope.catalog().triggers().stream()
-        .filter(trigger ->
-            viewIds.contains(trigger.relationId()) && tables.containsKey(trigger.tableId()))
+    losing.stream()
+        .flatMap(table -> scope.catalog().triggersOf(table.id()).stream())
+        .filter(trigger -> viewIds.contains(trigger.relationId()))
         .map(trigger -> new CatalogChange.DropTrigger(trigger.id()))
         .filter(change -> !drop.changes().contains(change))
         .forEach(changes::add);

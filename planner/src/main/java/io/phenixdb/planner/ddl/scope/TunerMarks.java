@@ -22,8 +22,7 @@ public final class TunerMarks {
 
   /** Whether an index of a table has one of the marks. */
   public static boolean isMarked(Catalog catalog, long tableId, QualifiedName index) {
-    return catalog.comments().stream()
-        .anyMatch(comment ->
-            isMark(comment) && comment.ownerId() == tableId && comment.name().equals(index.name()));
+    return catalog.commentsOf(tableId).stream()
+        .anyMatch(comment -> isMark(comment) && comment.name().equals(index.name()));
   }
 }

@@ -19,9 +19,7 @@ public record PartitionText(PartitionedRelation partition, Catalog catalog) {
   private PartitionedRelation parent() {
     List<Partition> path = partition.path();
     long id = path.size() == 1 ? 0 : path.get(path.size() - 2).viewId();
-    return new PartitionedRelation(
-        partition.table(),
-        catalog.views().values().stream().filter(view -> view.id() == id).findFirst().orElse(null));
+    return new PartitionedRelation(partition.table(), catalog.view(id));
   }
 
   private String bound() {

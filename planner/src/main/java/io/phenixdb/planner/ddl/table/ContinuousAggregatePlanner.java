@@ -127,7 +127,7 @@ public final class ContinuousAggregatePlanner {
 
   /** Refuses a retention (0A000) that the aggregates over a table could not wait for. */
   public static void requireRetentionByTime(SqlNode place, TableDefinition table, Catalog catalog) {
-    for (TableDefinition view : catalog.tables().values()) {
+    for (TableDefinition view : catalog.continuousAggregates()) {
       if (view.continuous() instanceof ContinuousAggregate continuous
           && continuous.finalAfter() != null
           && continuous.timed().tableId() == table.id()) {

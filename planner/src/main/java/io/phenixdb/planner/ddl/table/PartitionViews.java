@@ -39,12 +39,13 @@ public final class PartitionViews {
   /** The changes that bring the views of a table's partitions up to date with the table. */
   public static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>();
-    for (ViewDefinition old : catalog.views().values()) {
-      Partitioning.Partition partition =
-          Objects.requireNonNull(table.partitioning()).ofView(old.id());
-      ViewDefinition view = partition == null ? old : of(table, partition, old.name());
-      if (!view.equals(old)) {
-        changes.add(new CatalogChange.CreateView(view, true));
+    for (Partitioning.Partition partition :
+        Objects.requireNonNull(table.partitioning()).all().toList()) {
+      if (catalog.view(partition.viewId()) instanceof ViewDefinition old) {
+        ViewDefinition view = of(table, partition, old.name());
+        if (!view.equals(old)) {
+          changes.add(new CatalogChange.CreateView(view, true));
+        }
       }
     }
     return changes;

@@ -128,8 +128,9 @@ public final class SequencePlanner {
 
   /** Sets the sequences of identity columns back to their starts. */
   public static List<Command.RestartSequence> restartOwned(Catalog catalog, Set<Long> tableIds) {
-    return catalog.sequences().values().stream()
-        .filter(sequence -> tableIds.contains(sequence.ownerTableId()))
+    return tableIds.stream()
+        .sorted()
+        .flatMap(id -> catalog.sequencesOf(id).stream())
         .map(sequence -> new Command.RestartSequence(sequence, sequence.start()))
         .toList();
   }
