@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks;
 
 import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
 import io.phenixdb.benchmarks.arrow.ArrowCommand;
+import io.phenixdb.benchmarks.catalog.CatalogCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.live.LiveCommand;
@@ -32,6 +33,7 @@ public final class Main {
       case "slt" -> new ConformanceCommand();
       case "adaptive" -> new AdaptiveCommand();
       case "arrow" -> new ArrowCommand();
+      case "catalog" -> new CatalogCommand();
       case "forecast" -> new ForecastCommand();
       case "live" -> new LiveCommand();
       case "regress" -> new RegressCommand();

@@ -16,7 +16,17 @@ class HelpTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"adaptive", "forecast", "live", "regress", "series", "slt", "text", "time"})
+      strings = {
+        "adaptive",
+        "catalog",
+        "forecast",
+        "live",
+        "regress",
+        "series",
+        "slt",
+        "text",
+        "time"
+      })
   void thePageOfASuiteIsItsHelp(String suite) throws IOException {
     HelpPages.requireCurrent(
         "bench-" + suite,

@@ -65,6 +65,7 @@ import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -314,14 +315,14 @@ public final class EmbeddedDatabase implements Database {
   }
 
   private static ViewColumns viewColumns(StatementPlanner planner) {
-    return (view, execution) -> columns(planner, view, execution);
+    return (view, catalog, execution) -> columns(planner, view, catalog, execution);
   }
 
   private static List<ResultColumn> columns(
-      StatementPlanner planner, ViewDefinition view, ExecutionContext execution) {
+      StatementPlanner planner, ViewDefinition view, Catalog catalog, ExecutionContext execution) {
     PlanningContext context =
         new PlanningContext(
-            execution.transaction().catalog(),
+            catalog,
             view.name().schema(),
             AccessControl.NO_USER, // whoever asks: the columns are the same for all
             tableId -> 1,

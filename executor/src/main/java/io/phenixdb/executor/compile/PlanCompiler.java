@@ -204,7 +204,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.Changes changes ->
           new ChangesOperator(
               changes, changes.arguments().stream().map(expressions::compile).toList());
-      case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan);
+      case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan, Map.of());
       case PhysicalPlan.FileScan scan -> new FileScanOperator(scan);
       case PhysicalPlan.ForeignScan scan ->
           new ForeignScanOperator(
@@ -227,13 +227,16 @@ public final class PlanCompiler implements PlanRunner {
               types(function));
       case PhysicalPlan.Filter filter ->
           new FilterOperator(
-              operator(filter.input(), read.below(filter)),
+              filter.input() instanceof PhysicalPlan.SystemScan scan
+                  ? new CatalogLookups(expressions).scan(scan, filter.condition())
+                  : operator(filter.input(), read.below(filter)),
               expressions.compile(filter.condition()));
       case PhysicalPlan.Project project ->
           new ProjectOperator(
               operator(project.input(), read.below(project)),
               read.of(project, typed(project.expressions(), project.columns(), expressions)));
-      case PhysicalPlan.HashJoin join -> hashJoin(join, read);
+      case PhysicalPlan.HashJoin join ->
+          new CatalogLookups(expressions).join(join, hashJoin(join, read));
       case PhysicalPlan.AsofJoin join ->
           new AsofJoinOperator(
               operator(join.left()),
@@ -477,7 +480,7 @@ public final class PlanCompiler implements PlanRunner {
     return out;
   }
 
-  private Operator hashJoin(PhysicalPlan.HashJoin join, ReadColumns read) {
+  private HashJoinOperator hashJoin(PhysicalPlan.HashJoin join, ReadColumns read) {
     List<Evaluator> leftKeys = new ArrayList<>();
     List<Evaluator> rightKeys = new ArrayList<>();
     for (int i = 0; i < join.leftKeys().size(); i++) {

@@ -64,7 +64,7 @@ public record HashJoinOperator(
   }
 
   @Override
-  public Operator within(int column, JoinFilter filter) {
+  public HashJoinOperator within(int column, JoinFilter filter) {
     JoinFilter further = filter.further();
     int width = leftTypes.size();
     return switch (kind) {
@@ -100,7 +100,7 @@ public record HashJoinOperator(
         : side;
   }
 
-  private HashJoinOperator with(Operator newLeft, Operator newRight) {
+  HashJoinOperator with(Operator newLeft, Operator newRight) {
     return new HashJoinOperator(
         newLeft,
         newRight,

@@ -12,10 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param keys all the values, or null if only their range is known
  * @param distant whether a join or an aggregation lies between here and the join. Otherwise testing
  *     {@code keys} would only repeat the join's work.
+ * @param few all the values, for lookups in system tables; else null
  */
-public record JoinFilter(long least, long most, @Nullable KeyIndex keys, boolean distant) {
+public record JoinFilter(
+    long least,
+    long most,
+    @Nullable KeyIndex keys,
+    boolean distant,
+    ScanKeys.@Nullable Numbers few) {
+  /** A filter for stored tables. */
+  public JoinFilter(long least, long most, @Nullable KeyIndex keys, boolean distant) {
+    this(least, most, keys, distant, null);
+  }
+
   /** The filter for an input of a join or an aggregation. */
   public JoinFilter further() {
-    return new JoinFilter(least, most, keys, true);
+    return new JoinFilter(least, most, keys, true, few);
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Map;
 
 /** Source of the tables of information_schema and sys. Thread-safe. */
 public interface SystemTables {
@@ -13,9 +14,15 @@ public interface SystemTables {
    * Computes a table.
    *
    * @param columns positions of the columns wanted, in order
+   * @param keys the values wanted, by the positions of their columns
    * @return rows of those columns; the caller closes it
    */
-  BatchCursor read(String schema, String table, int[] columns, ExecutionContext context);
+  BatchCursor read(
+      String schema,
+      String table,
+      int[] columns,
+      Map<Integer, ScanKeys> keys,
+      ExecutionContext context);
 
   /** Functions about the objects that a statement sees. */
   default CatalogCalls catalogCalls(ExecutionContext context) {

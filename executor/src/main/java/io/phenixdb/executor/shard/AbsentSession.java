@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.engine.Transaction;
@@ -11,6 +12,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a fragment that runs on another node. It refuses what needs the real one. */
@@ -61,7 +63,12 @@ record AbsentSession(@Nullable Instant transactionStart) implements SessionContr
   }
 
   @Override
-  public BatchCursor read(String schema, String table, int[] columns, ExecutionContext context) {
+  public BatchCursor read(
+      String schema,
+      String table,
+      int[] columns,
+      Map<Integer, ScanKeys> keys,
+      ExecutionContext context) {
     throw refusal();
   }
 

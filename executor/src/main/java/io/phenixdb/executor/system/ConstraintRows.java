@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.postgres.MentionedColumns;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -13,6 +14,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +26,7 @@ final class ConstraintRows {
   private ConstraintRows() {}
 
   static void tableConstraints(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (KeyDefinition key : constraints(reading, table)) {
         String kind = key.equals(primaryKey(reading, table)) ? "PRIMARY KEY" : "UNIQUE";
         addConstraint(reading, sink, table, key.name(), kind);
@@ -90,7 +92,7 @@ final class ConstraintRows {
   }
 
   static void keyColumnUsage(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (KeyDefinition key : constraints(reading, table)) {
         addUsage(reading, sink, table, key.name(), key.columns(), null);
       }
@@ -246,7 +248,7 @@ final class ConstraintRows {
   }
 
   static void primaryKeys(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       KeyDefinition key = primaryKey(reading, table);
       if (key != null) {
         for (int i = 0; i < key.columns().size(); i++) {
@@ -262,7 +264,15 @@ final class ConstraintRows {
   }
 
   static void foreignKeys(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    Catalog catalog = reading.catalog();
+    Collection<TableDefinition> children =
+        reading.keys().containsKey("pk_table_name")
+            ? reading.wanted(catalog.tables(), "pk_schema_name", "pk_table_name").stream()
+                .flatMap(parent -> catalog.childrenOf(parent.id()).stream())
+                .distinct()
+                .toList()
+            : reading.wanted(catalog.tables(), "fk_schema_name", "fk_table_name");
+    for (TableDefinition table : children) {
       for (ForeignKeyDefinition key : table.foreignKeys()) {
         TableDefinition referenced = reading.catalog().table(key.referencedTableId());
         if (referenced != null) {

@@ -27,7 +27,7 @@ final class IndexRows {
   }
 
   void indexes(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       String schema = table.name().schema();
       String name = table.name().name();
       for (IndexDefinition index : reading.catalog().indexesOf(table.id())) {
@@ -46,7 +46,7 @@ final class IndexRows {
   }
 
   void indexColumns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (KeyDefinition key : keysWithoutIndex(reading, table)) {
         addColumns(reading, sink, table, new Listed(key.name(), true, names(table, key.columns())));
       }
@@ -116,7 +116,7 @@ final class IndexRows {
   }
 
   void vectorIndexes(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (VectorIndexDefinition index : reading.catalog().vectorIndexesOf(table.id())) {
         DerivedIndexInfo info = engine.derivedIndex(index.id());
         VectorIndexStatus status = Objects.requireNonNull(info.vectors());

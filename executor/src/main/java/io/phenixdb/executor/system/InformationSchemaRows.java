@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Rows of the tables of information_schema that describe schemas, tables and sequences. */
 final class InformationSchemaRows {
-  private final ViewColumns viewColumns;
+  private final KeptViewColumns viewColumns;
 
-  InformationSchemaRows(ViewColumns viewColumns) {
+  InformationSchemaRows(KeptViewColumns viewColumns) {
     this.viewColumns = viewColumns;
   }
 
@@ -39,7 +39,7 @@ final class InformationSchemaRows {
   }
 
   void tables(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       sink.add(
           reading.database(),
           reading.schema(table.name().schema()),
@@ -48,7 +48,7 @@ final class InformationSchemaRows {
           table.query() == null ? "YES" : "NO",
           table.comment());
     }
-    for (ViewDefinition view : reading.catalog().views().values()) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       sink.add(
           reading.database(),
           reading.schema(view.name().schema()),
@@ -57,7 +57,7 @@ final class InformationSchemaRows {
           "NO",
           null);
     }
-    for (SystemTable table : SystemTableDefinitions.all()) {
+    for (SystemTable table : reading.systemTables()) {
       // Schema tools for PostgreSQL take whatever is no view, outside of its schemas, for their
       // own.
       String type =
@@ -81,7 +81,7 @@ final class InformationSchemaRows {
   }
 
   void columns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       int position = 1;
       for (ColumnDefinition column : table.columns()) {
         if (column.isHidden()) {
@@ -93,7 +93,7 @@ final class InformationSchemaRows {
         addColumn(reading, sink, described, time == null ? column : column.generatedAs(time));
       }
     }
-    for (ViewDefinition view : reading.catalog().views().values()) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       int position = 1;
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
         Described described =
@@ -108,7 +108,7 @@ final class InformationSchemaRows {
                 column.nullable() || reading.execution().dialect().isPostgres()));
       }
     }
-    for (SystemTable table : SystemTableDefinitions.all()) {
+    for (SystemTable table : reading.systemTables()) {
       int position = 1;
       for (SystemTable.Column column : table.visibleColumns()) {
         Described described = new Described(table.schema(), table.name(), position++);
@@ -201,7 +201,7 @@ final class InformationSchemaRows {
   }
 
   void views(Reading reading, RowSink sink) {
-    for (ViewDefinition view : reading.catalog().views().values()) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       sink.add(
           reading.database(),
           reading.schema(view.name().schema()),

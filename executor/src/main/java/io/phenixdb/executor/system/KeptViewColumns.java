@@ -3,40 +3,39 @@ package io.phenixdb.executor.system;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of views, found out once for the version of the catalog that was asked about last:
- * each takes a planning. Thread-safe.
+ * The columns of views, kept until something that a view reads changes: each takes a planning.
+ * Thread-safe.
  */
-final class KeptViewColumns implements ViewColumns {
+final class KeptViewColumns {
   private final ViewColumns source;
-  private volatile @Nullable Version latest;
+  private final Map<Long, Known> views = new ConcurrentHashMap<>();
 
-  private record Version(Catalog catalog, Map<Long, List<ResultColumn>> columns) {}
+  private record Known(ViewDefinition view, CatalogReads.Computed<List<ResultColumn>> columns) {}
 
   /** Columns that a source finds out, for whichever user asks. */
   KeptViewColumns(ViewColumns source) {
     this.source = source;
   }
 
-  @Override
-  public List<ResultColumn> of(ViewDefinition view, ExecutionContext execution) {
+  List<ResultColumn> of(ViewDefinition view, ExecutionContext execution) {
     Catalog catalog = execution.transaction().catalog();
-    Version version = latest;
-    if (version == null || version.catalog() != catalog) {
-      version = new Version(catalog, new ConcurrentHashMap<>());
-      latest = version;
+    Known known = views.get(view.id());
+    if (known == null || !known.view().equals(view) || !known.columns().reads().holdIn(catalog)) {
+      known =
+          new Known(
+              view, CatalogReads.during(catalog, recorded -> source.of(view, recorded, execution)));
+      if (views.size() > 2 * catalog.views().size()) {
+        views.keySet().removeIf(id -> catalog.view(id) == null);
+      }
+      views.put(view.id(), known);
     }
-    List<ResultColumn> known = version.columns().get(view.id());
-    if (known == null) {
-      known = source.of(view, execution);
-      version.columns().put(view.id(), known);
-    }
-    return known;
+    return known.columns().value();
   }
 }

@@ -3,7 +3,6 @@ package io.phenixdb.executor.system;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.planner.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -15,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Rows of sys.tables and sys.columns, with JDBC's codes. */
 final class ObjectRows {
-  private final ViewColumns viewColumns;
+  private final KeptViewColumns viewColumns;
 
-  ObjectRows(ViewColumns viewColumns) {
+  ObjectRows(KeptViewColumns viewColumns) {
     this.viewColumns = viewColumns;
   }
 
   void tables(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       sink.add(
           table.name().schema(),
           table.name().name(),
@@ -31,20 +30,20 @@ final class ObjectRows {
           table.id(),
           reading.execution().transaction().read(table).estimatedRows());
     }
-    for (ViewDefinition view : reading.catalog().views().values()) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       sink.add(view.name().schema(), view.name().name(), "VIEW", null, view.id(), null);
     }
     for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
       sink.add(
           graph.name().schema(), graph.name().name(), "PROPERTY GRAPH", null, graph.id(), null);
     }
-    for (SystemTable table : SystemTableDefinitions.all()) {
+    for (SystemTable table : reading.systemTables()) {
       sink.add(table.schema(), table.name(), "SYSTEM TABLE", null, null, null);
     }
   }
 
   void columns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       int position = 1;
       for (ColumnDefinition column : table.columns()) {
         if (column.isHidden()) {
@@ -59,7 +58,7 @@ final class ObjectRows {
             new Details(column.comment(), column.defaultSql(), identity, column.isGenerated()));
       }
     }
-    for (ViewDefinition view : reading.catalog().views().values()) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       int position = 1;
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
         addColumn(
@@ -70,7 +69,7 @@ final class ObjectRows {
             Details.NONE);
       }
     }
-    for (SystemTable table : SystemTableDefinitions.all()) {
+    for (SystemTable table : reading.systemTables()) {
       int position = 1;
       for (SystemTable.Column column : table.visibleColumns()) {
         addColumn(

@@ -6,6 +6,7 @@ import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.mirror.TierMirrors;
 import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
@@ -49,7 +50,7 @@ public final class SystemTableProvider implements SystemTables {
       BackgroundRefresh refreshes,
       Supplier<List<FillStatus>> embeddings,
       ViewColumns columnsOfViews) {
-    ViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
+    KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
     this.postgres = new PostgresCatalog(engine, sessions, statements, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
@@ -183,10 +184,15 @@ public final class SystemTableProvider implements SystemTables {
   }
 
   @Override
-  public BatchCursor read(String schema, String table, int[] columns, ExecutionContext context) {
+  public BatchCursor read(
+      String schema,
+      String table,
+      int[] columns,
+      Map<Integer, ScanKeys> keys,
+      ExecutionContext context) {
     SystemTable definition = SystemTableDefinitions.find(schema, table);
     if (definition != null && schema.equals(SystemTableDefinitions.PG_CATALOG)) {
-      List<Batch> all = postgres.read(definition, context);
+      List<Batch> all = postgres.read(definition, keys, context);
       return cursor(all.stream().map(batch -> batch.project(columns)).iterator());
     }
     SystemRows rows = producers.get(new QualifiedName(schema, table));
@@ -195,7 +201,9 @@ public final class SystemTableProvider implements SystemTables {
           SqlState.UNDEFINED_TABLE, "there is no system table " + schema + "." + table);
     }
     RowSink sink = new RowSink(definition);
-    rows.produce(new Reading(context), sink);
+    Map<String, ScanKeys> named = new HashMap<>();
+    keys.forEach((column, wanted) -> named.put(definition.columns().get(column).name(), wanted));
+    rows.produce(new Reading(context, named), sink);
     return cursor(sink.batches(columns).iterator());
   }
 

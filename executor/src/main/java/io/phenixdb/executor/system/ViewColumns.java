@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 
@@ -10,5 +11,5 @@ import java.util.List;
 public interface ViewColumns {
 
   /** The view's columns; empty when something that the view needs does not exist any more. */
-  List<ResultColumn> of(ViewDefinition view, ExecutionContext execution);
+  List<ResultColumn> of(ViewDefinition view, Catalog catalog, ExecutionContext execution);
 }

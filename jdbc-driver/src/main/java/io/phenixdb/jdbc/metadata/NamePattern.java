@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class NamePattern {
   private final @Nullable Pattern pattern;
   private final @Nullable String exact;
+  private final @Nullable String like;
 
-  private NamePattern(@Nullable Pattern pattern, @Nullable String exact) {
+  private NamePattern(@Nullable Pattern pattern, @Nullable String exact, @Nullable String like) {
+    this.like = like;
     this.pattern = pattern;
     this.exact = exact;
   }
@@ -19,7 +21,7 @@ final class NamePattern {
   /** The pattern that a user gave. */
   static NamePattern of(@Nullable String text) {
     if (text == null || text.equals("%")) {
-      return new NamePattern(null, null);
+      return new NamePattern(null, null, null);
     }
     StringBuilder regex = new StringBuilder();
     StringBuilder literal = new StringBuilder();
@@ -37,14 +39,16 @@ final class NamePattern {
       regex.append(Pattern.quote(String.valueOf(c)));
     }
     return new NamePattern(
-        Pattern.compile(regex.toString(), Pattern.DOTALL), wild ? null : literal.toString());
+        Pattern.compile(regex.toString(), Pattern.DOTALL),
+        wild ? null : literal.toString(),
+        text.contains("\\") ? null : text);
   }
 
   /** A name that is meant as it stands; null fits every name. */
   static NamePattern exactly(@Nullable String name) {
     return name == null
-        ? new NamePattern(null, null)
-        : new NamePattern(Pattern.compile(Pattern.quote(name), Pattern.DOTALL), name);
+        ? new NamePattern(null, null, null)
+        : new NamePattern(Pattern.compile(Pattern.quote(name), Pattern.DOTALL), name, null);
   }
 
   boolean matches(@Nullable Object name) {
@@ -55,5 +59,10 @@ final class NamePattern {
   /** The one name that fits, or null when several may. */
   @Nullable String only() {
     return exact;
+  }
+
+  /** The pattern for LIKE; null if every name fits or it has escapes. */
+  @Nullable String like() {
+    return like;
   }
 }

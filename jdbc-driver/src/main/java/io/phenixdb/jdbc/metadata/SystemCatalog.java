@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of {@code DatabaseMetaData} that tell of the database's objects, each from one query
- * over a table of schema {@code sys}, which carries JDBC's own codes. Filters that name one object
- * go into the query, patterns are matched here. Confined to the connection's thread.
+ * over a table of schema {@code sys}, which carries JDBC's own codes. Filters go into the query,
+ * except for patterns with escapes. Confined to the connection's thread.
  */
 public final class SystemCatalog {
   private static final String KEY_COLUMNS =
@@ -57,9 +57,13 @@ public final class SystemCatalog {
     sql.append(table);
     String separator = " WHERE ";
     for (int i = 0; i < namesAndPatterns.length; i += 2) {
-      String only = ((NamePattern) namesAndPatterns[i + 1]).only();
-      if (only != null) {
-        sql.append(separator).append(namesAndPatterns[i]).append(" = ").append(quoted(only));
+      NamePattern pattern = (NamePattern) namesAndPatterns[i + 1];
+      String test =
+          pattern.only() != null
+              ? " = " + quoted(pattern.only())
+              : pattern.like() != null ? " LIKE " + quoted(pattern.like()) : null;
+      if (test != null) {
+        sql.append(separator).append(namesAndPatterns[i]).append(test);
         separator = " AND ";
       }
     }

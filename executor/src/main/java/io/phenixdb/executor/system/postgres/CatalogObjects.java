@@ -31,6 +31,7 @@ final class CatalogObjects {
   private final List<Relation> listed = new ArrayList<>();
   private final Map<QualifiedName, Relation> byName = new HashMap<>();
   private final Map<Long, TableIndex> indexes = new LinkedHashMap<>();
+  private final Map<Long, List<TableIndex>> indexesByTable = new HashMap<>();
   private final Map<Long, TableConstraint> constraints = new LinkedHashMap<>();
   private final Map<Long, TypeDefinition> types = new LinkedHashMap<>();
   private final Map<Long, FunctionDefinition> functions = new LinkedHashMap<>();
@@ -48,6 +49,7 @@ final class CatalogObjects {
     catalog.functions().forEach(each -> functions.put(ObjectIds.of(each.id()), each));
     for (TableIndex index : new IndexReader(catalog).read()) {
       indexes.put(index.oid(), index);
+      indexesByTable.computeIfAbsent(index.table().id(), _ -> new ArrayList<>()).add(index);
     }
     for (Relation relation : new RelationReader(catalog, columns).read(indexes.values())) {
       relations.put(relation.oid(), relation);
@@ -126,7 +128,7 @@ final class CatalogObjects {
 
   /** The indexes of a table. */
   List<TableIndex> indexesOf(long tableId) {
-    return indexes.values().stream().filter(index -> index.table().id() == tableId).toList();
+    return indexesByTable.getOrDefault(tableId, List.of());
   }
 
   Collection<TableConstraint> constraints() {

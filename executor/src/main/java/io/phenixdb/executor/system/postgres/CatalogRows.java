@@ -5,7 +5,6 @@ import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.system.SystemTable;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.type.Interval;
 import io.phenixdb.storage.type.Layout;
 import io.phenixdb.storage.type.TypeKind;
@@ -89,20 +88,8 @@ final class CatalogRows {
     }
   }
 
-  /** All rows so far as batches of at most the usual size. */
-  List<Batch> batches() {
-    List<ColumnVector> columns = new ArrayList<>();
-    builders.forEach(builder -> columns.add(builder.build()));
-    List<Batch> batches = new ArrayList<>();
-    Batch whole = rows == 0 ? null : Batch.of(rows, columns);
-    for (int start = 0; whole != null && start < rows; start += Batch.TARGET_ROWS) {
-      int count = Math.min(Batch.TARGET_ROWS, rows - start);
-      int[] positions = new int[count];
-      for (int i = 0; i < count; i++) {
-        positions[i] = start + i;
-      }
-      batches.add(count == rows ? whole : whole.select(positions, count));
-    }
-    return batches;
+  /** All rows so far. */
+  IndexedRows build() {
+    return new IndexedRows(Batch.of(rows, builders.stream().map(ColumnBuilder::build).toList()));
   }
 }

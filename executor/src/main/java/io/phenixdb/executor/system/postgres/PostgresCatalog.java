@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.workload.StatementStatistics;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -99,7 +100,7 @@ public final class PostgresCatalog {
   }
 
   /** A version of the catalog with the tables that were read of it. */
-  private record Version(CatalogObjects objects, Map<Table, List<Batch>> tables) {}
+  private record Version(CatalogObjects objects, Map<Table, IndexedRows> tables) {}
 
   /** A table as sessions see it that name objects alike. */
   private record Table(String name, SchemaNames schemas) {}
@@ -151,25 +152,27 @@ public final class PostgresCatalog {
         new StatementRows(version(context).objects(), statements, context));
   }
 
-  /** All rows of a table with all its columns. */
-  public List<Batch> read(SystemTable table, ExecutionContext context) {
+  /** At least the rows of a table that have some keys, with all columns. */
+  public List<Batch> read(
+      SystemTable table, Map<Integer, ScanKeys> keys, ExecutionContext context) {
     Version version = version(context);
     SchemaNames schemas = SchemaNames.of(context, version.objects().catalog());
     Consumer<CatalogRows> changing = changing(table.name(), version.objects(), schemas, context);
     if (changing != null) {
-      return rows(table, changing);
+      return rows(table, changing).select(Map.of());
     }
     return version
         .tables()
         .computeIfAbsent(
             new Table(table.name(), schemas),
-            key -> rows(table, lasting(table.name(), version.objects(), schemas)));
+            key -> rows(table, lasting(table.name(), version.objects(), schemas)))
+        .select(keys);
   }
 
-  private static List<Batch> rows(SystemTable table, Consumer<CatalogRows> producer) {
+  private static IndexedRows rows(SystemTable table, Consumer<CatalogRows> producer) {
     CatalogRows rows = new CatalogRows(table);
     producer.accept(rows);
-    return rows.batches();
+    return rows.build();
   }
 
   private @Nullable Consumer<CatalogRows> changing(

@@ -1,0 +1,5 @@
+/** Measures how the cost of DDL and reflection grows with the catalog. */
+@NullMarked
+package io.phenixdb.benchmarks.catalog;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package io.phenixdb.benchmarks.catalog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Work is counted in allocated bytes, which do not depend on the load of the machine. */
+@Tag("long")
+class CatalogCostTest {
+  @ParameterizedTest
+  @EnumSource(CatalogShape.class)
+  void workOnOneTableDoesNotGrowWithTheCatalog(CatalogShape shape) throws SQLException {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<String> growing = new ArrayList<>();
+    try (Connection small = shape.open(5);
+        Connection large = shape.open(300)) {
+      for (List<CatalogTask> tasks : List.of(CatalogTask.REFLECTIONS)) {
+        for (CatalogTask task : tasks) {
+          CatalogTask.Costs bytes =
+              task.measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);
+          if (bytes.ratio() > 2) {
+            growing.add(task.name() + ": " + bytes);
+          }
+        }
+      }
+    }
+    assertEquals(List.of(), growing);
+  }
+}
