@@ -40,6 +40,9 @@ public final class IntervalLiterals {
       SqlParserPos position, String text, IntervalField first, IntervalField last) {
     try {
       IntervalText interval = IntervalText.parse(text, first, last);
+      if (first == IntervalField.DAY && last == IntervalField.SECOND && hasAmbiguousSign(text)) {
+        return SqlLiteral.createUnknown("INTERVAL", text, position);
+      }
       if (!fitsStandard(interval)) {
         return exact(position, interval);
       }
@@ -80,6 +83,18 @@ public final class IntervalLiterals {
       return single(position, sign < 0 ? interval.negated() : interval, last);
     } catch (DatetimeSyntaxException e) {
       throw MomentTexts.invalid(position, text, "interval", e);
+    }
+  }
+
+  /**
+   * Whether the standard applies the leading minus of a text to more fields than PostgreSQL does.
+   */
+  public static boolean hasAmbiguousSign(String text) {
+    try {
+      return !IntervalText.parse(text)
+          .equals(IntervalText.parse(text, IntervalField.DAY, IntervalField.SECOND, false));
+    } catch (DatetimeSyntaxException e) {
+      return false; // Reading the text reports it.
     }
   }
 

@@ -5,7 +5,6 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.function.comparison.PartitionHash;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.PostgresValues;
 import io.phenixdb.planner.builtin.ValueFunction;
@@ -86,12 +85,13 @@ public final class ValueFunctions {
   }
 
   private static RowFunction postgresText(Arguments args) {
-    DatetimeOutput styles = args.context().postgresOutput();
+    // The binder chose this form: a definition keeps it in a session of the other dialect.
+    DatetimeOutput styles =
+        Objects.requireNonNullElseGet(
+            args.context().postgresOutput(), () -> DatetimeOutput.in(args.context().zone()));
     return (row, out) ->
         out.appendString(
             Objects.requireNonNull(
-                styles == null
-                    ? CastText.text(args.column(0), args.position(0, row), args.context().zone())
-                    : PostgresValues.text(args.column(0), args.position(0, row), styles)));
+                PostgresValues.text(args.column(0), args.position(0, row), styles)));
   }
 }

@@ -99,9 +99,7 @@ final class LiteralBinder {
               + " characters");
     }
     if (literal.tag.equals("INTERVAL")) {
-      return coercion
-          .literals()
-          .interval(IntervalLiterals.parse(literal.getParserPosition(), literal.getValue()), false);
+      return coercion.literals().interval(literal.getValue(), literal, false);
     }
     DataType type =
         switch (literal.tag) {

@@ -2,8 +2,6 @@ package io.phenixdb.planner.bind.value;
 
 import static io.phenixdb.planner.bind.value.Expressions.typeOf;
 
-import io.phenixdb.parser.datetime.IntervalText;
-import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.builtin.SearchFunction;
 import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.error.StatementErrors;
@@ -103,8 +101,7 @@ public final class Coercion {
     DataType type = TypeMapping.dataType(other);
     String text = untyped.value();
     if (text != null && Casts.isInterval(type)) {
-      IntervalText value = IntervalLiterals.parse(untyped.place().getParserPosition(), text);
-      return literals.interval(value, type.kind() == TypeKind.INTERVAL_MONTH);
+      return literals.interval(text, untyped.place(), type.kind() == TypeKind.INTERVAL_MONTH);
     }
     boolean own = other instanceof ReferenceSqlType || Casts.isInterval(type);
     return read(untyped, own ? other : make.type(unlimited(type, text), false), false);

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.bind.value;
 
 import io.phenixdb.parser.datetime.IntervalText;
+import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.function.ConstantOperator;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.type.DataType;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** The values and types of numbers and intervals as they are written. Confined to one statement. */
@@ -144,5 +146,15 @@ public final class Literals {
         .makeConstant(
             value.dayTimeMicros(),
             IntervalTypes.of(make, value.days() != 0 || !dayTime, value.micros() != 0));
+  }
+
+  /**
+   * The interval of a text. In PostgreSQL's dialect, a cast reads a sign that depends on
+   * intervalstyle.
+   */
+  public RexNode interval(String text, SqlNode place, boolean yearMonth) {
+    return dialect.get().isPostgres() && IntervalLiterals.hasAmbiguousSign(text)
+        ? make.literal(make.text(text), make.type(DataType.INTERVAL, false))
+        : interval(IntervalLiterals.parse(place.getParserPosition(), text), yearMonth);
   }
 }
