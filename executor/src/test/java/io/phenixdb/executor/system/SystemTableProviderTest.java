@@ -39,7 +39,7 @@ class SystemTableProviderTest {
               new TierMirrors(engine, Clock.systemUTC(), false),
               new BackgroundRefresh(engine, Clock.systemUTC()),
               List::of,
-              (view, run) -> List.of());
+              (view, catalog, run) -> List.of());
       Set<QualifiedName> defined =
           SystemTableDefinitions.all().stream()
               .filter(table -> !table.schema().equals(SystemTableDefinitions.PG_CATALOG))

@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,5 +247,27 @@ public record TableDefinition(
         Math.max(
             versioning == null ? 0 : versioning.historyTableId(),
             continuous == null ? 0 : continuous.staleTableId()));
+  }
+
+  /** A partitioned table with other partitions. */
+  public TableDefinition withPartitions(List<Partitioning.Partition> others) {
+    return new TableDefinition(
+        id,
+        name,
+        columns,
+        primaryKey,
+        uniqueKeys,
+        foreignKeys,
+        checks,
+        tiering,
+        comment,
+        query,
+        onCommit,
+        versioning,
+        validTime,
+        continuous,
+        Objects.requireNonNull(partitioning).with(others),
+        lineage,
+        foreign);
   }
 }

@@ -48,17 +48,19 @@ public final class EffectsCodec {
 
   /** The records of a commit. */
   public static List<LogRecord> encode(CommitEffects effects) {
-    return encode(effects, new ByteWriter(0));
+    return encode(effects, new ByteWriter(0), null);
   }
 
   /**
    * The records of a commit.
    *
    * @param out a buffer to put them together in; what it holds is lost
+   * @param before the catalog before the commit, against which changes may be abbreviated; or null
    */
-  public static List<LogRecord> encode(CommitEffects effects, ByteWriter out) {
+  public static List<LogRecord> encode(
+      CommitEffects effects, ByteWriter out, @Nullable CatalogVersion before) {
     List<LogRecord> records = new ArrayList<>(1);
-    new Encoder(effects, out).forEachRemaining(records::add);
+    new Encoder(effects, out, before).forEachRemaining(records::add);
     return records;
   }
 
@@ -70,7 +72,7 @@ public final class EffectsCodec {
   /** The same after another record, unless that is null. */
   public static Iterator<LogRecord> encodeOneByOne(
       CommitEffects effects, @Nullable LogRecord before) {
-    Encoder encoder = new Encoder(effects, new ByteWriter(PART_BYTES + PART_BYTES / 2));
+    Encoder encoder = new Encoder(effects, new ByteWriter(PART_BYTES + PART_BYTES / 2), null);
     encoder.before = before;
     return encoder;
   }
@@ -89,7 +91,7 @@ public final class EffectsCodec {
     /** What the gathered items are of: a schema, or none. */
     private String schema = "";
 
-    Encoder(CommitEffects effects, ByteWriter out) {
+    Encoder(CommitEffects effects, ByteWriter out, @Nullable CatalogVersion before) {
       this.effects = effects;
       this.out = out;
       this.tables = effects.tables().iterator();
@@ -97,7 +99,11 @@ public final class EffectsCodec {
       for (CatalogChange change : effects.catalogChanges()) {
         out.putByte(CATALOG);
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("change", RecordJson.toJson(new Change(change)).get("change"));
+        if (PartitionDelta.of(change, before) instanceof PartitionDelta delta) {
+          json.put(PartitionDelta.MEMBER, RecordJson.toJson(delta));
+        } else {
+          json.put("change", RecordJson.toJson(new Change(change)).get("change"));
+        }
         out.putString(JsonText.write(json));
       }
       for (SequenceAdvance advance : effects.sequences()) {
@@ -304,6 +310,7 @@ public final class EffectsCodec {
   }
 
   private static final class Decoder {
+    private final CatalogVersion before;
     private CatalogVersion catalog;
     final List<CatalogChange> changes = new ArrayList<>();
     final List<SequenceAdvance> sequences = new ArrayList<>();
@@ -313,6 +320,7 @@ public final class EffectsCodec {
     private final Map<Long, List<InsertedRows>> inserted = new LinkedHashMap<>();
 
     Decoder(CatalogVersion catalog) {
+      this.before = catalog;
       this.catalog = catalog;
     }
 
@@ -332,7 +340,11 @@ public final class EffectsCodec {
         case CATALOG -> {
           Object json = JsonText.read(in.getString(), "a log record");
           CatalogChange change =
-              RecordJson.fromJson(json, Change.class, "a log record of the catalog").change();
+              json instanceof Map<?, ?> item && item.containsKey(PartitionDelta.MEMBER)
+                  ? RecordJson.fromJson(
+                          item.get(PartitionDelta.MEMBER), PartitionDelta.class, SOURCE)
+                      .expand(before, in)
+                  : RecordJson.fromJson(json, Change.class, "a log record of the catalog").change();
           catalog = apply(change, in);
           changes.add(change);
         }

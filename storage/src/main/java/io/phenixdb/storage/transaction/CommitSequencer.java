@@ -325,7 +325,9 @@ public final class CommitSequencer {
 
   private List<LogRecord> encode(CommitEffects effects) {
     try {
-      return EffectsCodec.encode(effects, encoding);
+      // A node of an earlier release may read a shared log.
+      return EffectsCodec.encode(
+          effects, encoding, log.isShared() ? null : state.published().catalog());
     } catch (OutOfMemoryError e) {
       throw new DatabaseException(
           SqlState.OUT_OF_MEMORY,
