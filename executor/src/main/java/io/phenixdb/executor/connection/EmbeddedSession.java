@@ -107,7 +107,7 @@ public final class EmbeddedSession implements TransactionalSession {
     locks.confirmBy(leader::confirmState);
     this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
     this.planning = new PlanningWatch(this, services.clock());
-    this.values = services.values().in(settings.datetimeInput(services.clock()));
+    this.values = services.values().in(settings.datetimeInput(services.clock(), true));
     this.preparer = new StatementPreparer(services, planning, identity, temporaryTables.schema());
     this.routines = new RoutineCache(services.planner(), services.runner(), preparer.statistics());
     this.role = new SessionRole(identity, preparer, this::catalog, this::renewView);
@@ -507,7 +507,10 @@ public final class EmbeddedSession implements TransactionalSession {
       services.registry().watchIdleTransactions();
     }
     view = newView();
-    values = values.in(settings.datetimeInput(services.clock()));
+    values =
+        values.in(
+            settings.datetimeInput(
+                services.clock(), SettingDefinition.hasStandardSign(options::get)));
   }
 
   @Override

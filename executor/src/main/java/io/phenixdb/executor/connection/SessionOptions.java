@@ -131,6 +131,7 @@ final class SessionOptions {
     clientDialect = dialect;
     if (dialect.isPostgres()) {
       transactions.usePostgresRules();
+      session.showSettings();
     }
   }
 

@@ -159,7 +159,7 @@ final class SessionSettings {
   }
 
   /** How dates and times are read. */
-  DatetimeInput datetimeInput(Clock clock) {
-    return new DatetimeInput(zone(), dateOrder(), clock);
+  DatetimeInput datetimeInput(Clock clock, boolean standardSign) {
+    return new DatetimeInput(zone(), dateOrder(), clock, standardSign);
   }
 }

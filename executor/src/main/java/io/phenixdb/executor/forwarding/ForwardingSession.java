@@ -102,7 +102,8 @@ final class ForwardingSession implements TransactionalSession {
         new DatetimeInput(
             zone(),
             DateStyle.DEFAULT.with(option(SettingDefinition.DATE_STYLE)).order(),
-            InstantSource.system()));
+            InstantSource.system(),
+            SettingDefinition.hasStandardSign(this::option)));
   }
 
   /** A number for a statement or a result on the leader. */

@@ -399,8 +399,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public DatetimeInput datetimeInput() {
-    DatetimeOutput styles = postgresOutput();
-    boolean standardSign = styles == null || styles.intervalStyle() == IntervalStyle.SQL_STANDARD;
+    boolean standardSign = SettingDefinition.hasStandardSign(this::setting);
     return new DatetimeInput(
         session.zone(), session.dateOrder(), this::statementStart, standardSign);
   }

@@ -493,4 +493,13 @@ public record SettingDefinition(
   public static Dialect dialect(String value) {
     return value.equals(POSTGRESQL_NAMES) ? Dialect.POSTGRESQL : Dialect.STANDARD;
   }
+
+  /**
+   * Whether, under a session's settings, the leading minus of an interval applies to all its
+   * fields.
+   */
+  public static boolean hasStandardSign(UnaryOperator<String> settings) {
+    return !dialect(settings.apply(CATALOG_NAMES)).isPostgres()
+        || IntervalStyle.of(settings.apply(INTERVAL_STYLE)) == IntervalStyle.SQL_STANDARD;
+  }
 }
