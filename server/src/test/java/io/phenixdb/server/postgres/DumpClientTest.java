@@ -135,7 +135,7 @@ class DumpClientTest {
     assertEquals("", psql(source, resource("privileges.sql")));
     assertEquals("", psql(target, dump(source)));
     String question =
-        "SELECT statement FROM sys.dump WHERE statement ~ '^(GRANT|REVOKE)|ann$' ORDER BY 1";
+        "SELECT statement FROM sys.dump WHERE statement ~ '^(GRANT|REVOKE|COMMENT)|(ann|bob)$' ORDER BY 1";
     String privileges = programs(source).run(question, "psql", "-XAt");
     assertTrue(
         privileges.contains("REVOKE EXECUTE") && privileges.contains("REVOKE USAGE"), privileges);
