@@ -223,6 +223,9 @@ public interface Catalog {
   /** The table of an index of any kind, or null. */
   @Nullable TableDefinition tableOfIndex(long id);
 
+  /** The table that {@linkplain #hasIndex has} an index or a key of a name, or null. */
+  @Nullable TableDefinition tableOfIndex(QualifiedName name);
+
   /** The table of which a view is a partition; null for other views. */
   @Nullable TableDefinition partitioned(long viewId);
 

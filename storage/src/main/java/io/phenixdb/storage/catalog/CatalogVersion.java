@@ -525,6 +525,20 @@ public final class CatalogVersion implements Catalog {
   }
 
   @Override
+  public @Nullable TableDefinition tableOfIndex(QualifiedName name) {
+    for (var kind : List.of(indexes, vectorIndexes, textIndexes)) {
+      if (kind.idOf(name) instanceof Long id) {
+        return tableOfIndex(id);
+      }
+    }
+    return tables.linked(Link.Kind.KEY_NAME, name.hashCode()).stream()
+        .filter(
+            table -> table.name().schema().equals(name.schema()) && hasIndex(table, name.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  @Override
   public @Nullable TableDefinition partitioned(long viewId) {
     return stored.ofPartitions().get(viewId) instanceof Long id ? table(id) : null;
   }

@@ -26,6 +26,8 @@ record Link(Kind kind, long target) {
     STALE_TABLE,
     /** To a vertex table of learned edges. */
     LEARNED_FROM,
+    /** To the hash code of the qualified name of a key. */
+    KEY_NAME,
     /** To a table that a continuous aggregate reads. */
     SOURCE,
     IS_CONTINUOUS,
@@ -48,6 +50,10 @@ record Link(Kind kind, long target) {
     for (ColumnDefinition column : table.columns()) {
       addTypes(links, column.type(), column.domainId());
       mark(links, Kind.HAS_GENERATED_COLUMN, column.generationSql() != null);
+    }
+    for (KeyDefinition key : table.keys()) {
+      links.add(
+          new Link(Kind.KEY_NAME, new QualifiedName(table.name().schema(), key.name()).hashCode()));
     }
     mark(links, Kind.HAS_LINGUISTIC_COLUMN, table.hasLinguisticColumns());
     Lineage.of(table).parentIds().forEach(id -> add(links, Kind.PARENT, id));

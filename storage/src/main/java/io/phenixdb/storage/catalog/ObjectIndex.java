@@ -38,6 +38,11 @@ record ObjectIndex<K extends Comparable<K>, T>(
     return byName.get(name);
   }
 
+  @Nullable Long idOf(K name) {
+    T object = get(name);
+    return object == null ? null : keys.id.apply(object);
+  }
+
   /** All definitions in the order of their names. */
   List<T> values() {
     return byName.valueList();

@@ -107,10 +107,12 @@ public record Partitioning(
   /** The partitions at any depth, each before its own. */
   public Stream<Partition> all() {
     return partitions.stream()
-        .flatMap(each ->
-            each.partitioning() == null
-                ? Stream.of(each)
-                : Stream.concat(Stream.of(each), each.partitioning().all()));
+        .mapMulti((each, all) -> {
+          all.accept(each);
+          if (each.partitioning() != null) {
+            each.partitioning().all().forEach(all);
+          }
+        });
   }
 
   /** This and the partitionings of all partitions. */

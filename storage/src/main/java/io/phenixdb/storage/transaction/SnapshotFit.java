@@ -14,6 +14,7 @@ import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides whether the rows of a snapshot can be read under definitions that were committed after
@@ -29,8 +30,11 @@ record SnapshotFit(EngineTransaction transaction, CatalogVersion before) {
     CatalogVersion after = transaction.writeSet().base();
     DatabaseState state = transaction.system().state();
     Set<Long> indexed = state.followers().newlyIndexedTables(before, after);
-    for (TableDefinition table : after.storedTables()) {
-      if (before.table(table.id()) instanceof TableDefinition old
+    Set<Long> changed = new TreeSet<>(after.tablesChangedSince(before));
+    changed.addAll(indexed);
+    for (long id : changed) {
+      if (after.table(id) instanceof TableDefinition table
+          && before.table(table.id()) instanceof TableDefinition old
           && (!old.equals(table) || indexed.contains(table.id()))
           && state.table(table.id()) instanceof TableStore store
           && !holds(old, table, store, indexed.contains(table.id()))) {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.collection.ListEdit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,6 @@ final class WriteRules {
             && after != null
             && before.widthSql() == null
             && before.partitions().stream().noneMatch(Partitioning.Partition::isDefault)
-            && after.partitions().containsAll(before.partitions()));
+            && ListEdit.between(before.partitions(), after.partitions()).removed().isEmpty());
   }
 }

@@ -252,12 +252,11 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private @Nullable String trigger(@Nullable Long oid) {
-    for (TriggerDefinition trigger : objects.catalog().triggers()) {
-      if (oid != null && ObjectIds.of(trigger.id()) == oid) {
-        return functions.definition(trigger, objects);
-      }
-    }
-    return null;
+    return oid != null
+            && objects.catalog().trigger(oid - ObjectIds.FIRST_OWN)
+                instanceof TriggerDefinition trigger
+        ? functions.definition(trigger, objects)
+        : null;
   }
 
   private @Nullable String function(CatalogFunction wanted, long oid) {

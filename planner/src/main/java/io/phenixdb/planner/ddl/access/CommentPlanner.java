@@ -68,7 +68,7 @@ public final class CommentPlanner {
           case INDEX ->
               put(
                   Comment.Kind.INDEX,
-                  find(this::tableOfIndex, SqlState.UNDEFINED_TABLE).id(),
+                  find(catalog::tableOfIndex, SqlState.UNDEFINED_TABLE).id(),
                   CatalogNames.last(name));
           case TYPE, DOMAIN ->
               new CatalogChange.PutType(
@@ -105,13 +105,6 @@ public final class CommentPlanner {
             + "\" does not exist");
   }
 
-  private @Nullable TableDefinition tableOfIndex(QualifiedName index) {
-    return Catalog.inSchema(catalog.tables(), index.schema()).values().stream()
-        .filter(table -> catalog.hasIndex(table, index.name()))
-        .findFirst()
-        .orElse(null);
-  }
-
   private CatalogChange ofTable() {
     TableDraft draft = new TableDraft(scope.names().table(name));
     draft.comment = text;
@@ -130,7 +123,9 @@ public final class CommentPlanner {
                 && scope.names().find(relation, catalog::view) instanceof ViewDefinition view
             ? view.id()
             : scope.names().table(relation).id();
-    return catalog.triggers().stream()
+    return catalog
+        .triggersOf(catalog.partitioned(id) instanceof TableDefinition table ? table.id() : id)
+        .stream()
         .filter(
             trigger -> trigger.relationId() == id && trigger.name().equals(CatalogNames.last(name)))
         .findFirst()

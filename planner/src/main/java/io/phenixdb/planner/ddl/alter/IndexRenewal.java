@@ -86,18 +86,7 @@ public final class IndexRenewal {
 
   /** The table that has an index or a key of a name, or null. */
   @Nullable TableDefinition tableOf(SqlIdentifier written) {
-    return scope
-        .context()
-        .find(
-            written.names,
-            name ->
-                scope.catalog().tables().values().stream()
-                    .filter(table -> table.name().schema().equals(name.schema()))
-                    .filter(table ->
-                        table.keys().stream().anyMatch(key -> key.name().equals(name.name()))
-                            || of(table).stream().anyMatch(index -> index.name().equals(name)))
-                    .findFirst()
-                    .orElse(null));
+    return scope.context().find(written.names, scope.catalog()::tableOfIndex);
   }
 
   /** The changes that move a table and its indexes to another schema. No stored text follows. */
