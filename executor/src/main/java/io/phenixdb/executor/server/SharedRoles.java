@@ -39,6 +39,7 @@ final class SharedRoles {
     for (RoleDefinition role : catalog.access().roles()) {
       if (main.role(role.name()) == null) {
         try {
+          var _ = engine.catalog().access().withoutRole(role.name()); // Raises 2BP01 for any owner.
           commit(engine, List.of(new CatalogChange.DropRole(role.name())));
         } catch (DatabaseException needed) {
           if (needed.state() != SqlState.DEPENDENT_OBJECTS_STILL_EXIST) {
