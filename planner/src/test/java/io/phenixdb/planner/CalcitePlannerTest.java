@@ -344,7 +344,7 @@ class CalcitePlannerTest {
   }
 
   @Test
-  void plansAreKeptUntilTheCatalogOrTheSizeChanges() {
+  void plansAreKeptUntilTheirTableOrItsSizeChanges() {
     String sql = "SELECT name FROM paper WHERE words > 3";
     PlannedStatement first = fixture.plan(sql);
     assertSame(first, fixture.plan(sql));
@@ -352,6 +352,8 @@ class CalcitePlannerTest {
     PlannedStatement second = fixture.plan(sql);
     assertTrue(second != first);
     fixture.define("CREATE TABLE other (a INT)");
+    assertSame(second, fixture.plan(sql));
+    fixture.define("COMMENT ON TABLE paper IS 'changed'");
     assertTrue(second != fixture.plan(sql));
   }
 
