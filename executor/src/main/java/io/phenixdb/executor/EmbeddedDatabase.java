@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.command.Commands;
 import io.phenixdb.executor.command.ShardCommands;
 import io.phenixdb.executor.command.TierPolicyRun;
+import io.phenixdb.executor.command.UnboundDefinitions;
 import io.phenixdb.executor.compile.ConstantFolding;
 import io.phenixdb.executor.compile.PlanCompiler;
 import io.phenixdb.executor.connection.ContentionQueue;
@@ -141,6 +142,7 @@ public final class EmbeddedDatabase implements Database {
       StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
       if (options.storage().shared() == null && !options.storage().readOnly()) {
         TemporaryTables.dropAll(engine, planner, engine.catalog());
+        UnboundDefinitions.tryToBind(engine, planner);
       }
       return new EmbeddedDatabase(options, engine, planner, name, shared);
     } catch (RuntimeException | Error failure) {
@@ -175,6 +177,7 @@ public final class EmbeddedDatabase implements Database {
       engine.whenLeading(before -> {
         LeaderNeed.endSessionsOfEarlierTerms(registry);
         TemporaryTables.dropAll(engine, planner, before);
+        UnboundDefinitions.bind(engine, planner);
       });
     }
     registry.publish(name);
@@ -330,7 +333,8 @@ public final class EmbeddedDatabase implements Database {
             GeneratedKeys.NONE);
     try {
       List<ResultColumn> columns =
-          planner.plan(view.sql(), context) instanceof PlannedStatement.Query query
+          planner.plan(view.sql(), context.bound(view.id(), view.sql()))
+                  instanceof PlannedStatement.Query query
               ? named(query.columns(), view.columnNames())
               : List.of();
       TableDefinition table = context.catalog().partitioned(view.id());

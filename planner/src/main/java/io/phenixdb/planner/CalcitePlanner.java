@@ -8,11 +8,15 @@ import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.planner.access.StatementAuthorization;
 import io.phenixdb.planner.bind.value.TypingTrace;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.ShownResults;
 import io.phenixdb.planner.convert.GraphSupport;
 import io.phenixdb.planner.convert.StatementScope;
+import io.phenixdb.planner.ddl.ChangeBinder;
 import io.phenixdb.planner.ddl.CommandPlanner;
+import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.definition.ConstantTexts;
 import io.phenixdb.planner.distribute.FragmentPlanner;
 import io.phenixdb.planner.dml.ModificationPlanner;
 import io.phenixdb.planner.dml.ReferentialUpdatePlanner;
@@ -41,6 +45,7 @@ import io.phenixdb.planner.selectivity.SampleValues;
 import io.phenixdb.planner.statistics.Corrections;
 import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -165,6 +170,7 @@ public final class CalcitePlanner implements StatementPlanner {
   public PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts) {
     boolean cacheable =
         !context.internal()
+            && context.resolution().binding() == null
             && context.catalog().version() >= 0
             && sql.length() <= CACHED_TEXT_CHARACTERS;
     Key key = new Key(List.of(sql, casts), context);
@@ -274,6 +280,32 @@ public final class CalcitePlanner implements StatementPlanner {
     try {
       return new RoutineTypes(context, new StatementScope(context, graphs, constants)).of(text);
     } catch (RuntimeException e) {
+      throw PlanningErrors.translate(e);
+    }
+  }
+
+  @Override
+  public Command bind(Command command, PlanningContext context, ConstantTexts texts) {
+    return defining(context, scope -> new ChangeBinder(scope, texts).bind(command));
+  }
+
+  @Override
+  public List<CatalogChange> bindUnbound(PlanningContext context) {
+    return defining(
+        context, scope -> new ChangeBinder(scope, ConstantTexts.UNCHANGED).bindUnbound());
+  }
+
+  @Override
+  public List<String> checkDefinitions(PlanningContext context, ConstantTexts texts) {
+    return defining(context, scope -> scope.definitions().problems(texts));
+  }
+
+  private <T> T defining(PlanningContext context, Function<DdlScope, T> work) {
+    Supplier<T> planning =
+        () -> work.apply(DdlScope.of(context, new StatementScope(context, graphs, constants)));
+    try {
+      return PlanningLimits.ofAnyDepth(planning);
+    } catch (RuntimeException | StackOverflowError | AssertionError e) {
       throw PlanningErrors.translate(e);
     }
   }

@@ -4,15 +4,9 @@ import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.Privilege;
 import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.IndexDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.SchemaMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the unqualified names of a stored definition are looked up: those of a view, a row policy,
- * a constraint, or a function that one of them calls. The reader's search path and temporary tables
- * take no part, so a reader cannot change what the definition means. Immutable.
+ * Where unqualified names are looked up in a function body that a stored definition calls, and in a
+ * definition that has no binding yet. The reader's search path and temporary tables take no part,
+ * so a reader cannot change what the definition means. Immutable.
  *
  * <p>Object ids grow, so an object with a smaller id than the definition existed when it was
  * written. Such an object is preferred to a newer one of the same name.
@@ -49,19 +43,7 @@ public record DefinitionScope(List<String> schemas, long objectId) {
 
   /** Whether a catalog object existed when the definition was written. */
   public boolean isNewerThan(Object object) {
-    long id =
-        switch (object) {
-          case TableDefinition table -> table.id();
-          case ViewDefinition view -> view.id();
-          case FunctionDefinition function -> function.id();
-          case TypeDefinition type -> type.id();
-          case SequenceDefinition sequence -> sequence.id();
-          case PropertyGraphDefinition graph -> graph.id();
-          case IndexDefinition index -> index.id();
-          case Collation _ -> objectId; // It has no id, so its age is unknown.
-          default -> throw new IllegalArgumentException("no catalog object: " + object);
-        };
-    return id < objectId;
+    return object instanceof SchemaMember member && member.id() < objectId;
   }
 
   /** The object that an unqualified name means, or null. */

@@ -1,17 +1,23 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.statistics.ColumnStatistics;
 import io.phenixdb.planner.statistics.TableStatistics;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.TokenLimits;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -57,6 +63,7 @@ public record PlanningContext(
     boolean rowSecurity,
     GeneratedKeys generatedKeys,
     @Nullable DefinitionScope definition,
+    Resolution resolution,
     @Nullable TokenLimits token) {
 
   /** What PostgreSQL calls the default schema. */
@@ -91,6 +98,7 @@ public record PlanningContext(
         true,
         generatedKeys,
         null,
+        Resolution.NONE,
         null);
   }
 
@@ -116,6 +124,30 @@ public record PlanningContext(
    * @param names the name's parts: an object, or a schema and an object
    */
   public <T> @Nullable T find(List<String> names, Function<QualifiedName, @Nullable T> lookup) {
+    T found = lookUp(names, lookup);
+    // The overload of a function is chosen later.
+    if (resolution.recorder() != null
+        && !(found instanceof FunctionDefinition)
+        && Reference.of(found) instanceof Reference used) {
+      resolution.recorder().use(used);
+    }
+    return found;
+  }
+
+  private boolean isBoundToBuiltIn(String name) {
+    return resolution.binding() != null && resolution.binding().uses(Reference.toBuiltIn(name));
+  }
+
+  private <T> @Nullable T lookUp(List<String> names, Function<QualifiedName, @Nullable T> lookup) {
+    if (names.size() == 1 && resolution.binding() instanceof Binding binding) {
+      if (isBoundToBuiltIn(names.getFirst())) {
+        return null;
+      }
+      T found = lookup.apply(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()));
+      if (binding.uses(Reference.of(found))) {
+        return found;
+      }
+    }
     if (definition != null && names.size() == 1) {
       return definition.find(names.getFirst(), lookup, this);
     }
@@ -151,8 +183,8 @@ public record PlanningContext(
   /** The type of a name that users have defined, or null; the default schema's is always found. */
   public @Nullable TypeDefinition findType(List<String> names) {
     TypeDefinition type = find(names, catalog::type);
-    return type == null && names.size() == 1
-        ? catalog.type(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()))
+    return type == null && names.size() == 1 && !isBoundToBuiltIn(names.getFirst())
+        ? find(List.of(Catalog.DEFAULT_SCHEMA, names.getFirst()), catalog::type)
         : type;
   }
 
@@ -182,27 +214,13 @@ public record PlanningContext(
         rowSecurity,
         generatedKeys,
         definition,
+        resolution,
         token);
   }
 
-  /** The same for reading stored texts: in a catalog and a schema, with all privileges. */
-  public PlanningContext ofDefinition(Catalog other, String otherSchema) {
-    return new PlanningContext(
-        other,
-        otherSchema,
-        List.of(),
-        "",
-        AccessControl.NO_USER,
-        statistics,
-        newObjectId,
-        internal,
-        rewrites,
-        dialect,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        null,
-        null);
+  /** The same for examining definitions: in a catalog, with all privileges and no statistics. */
+  public PlanningContext unrestrictedIn(Catalog other) {
+    return with(other, _ -> 1).withUser(AccessControl.NO_USER).withToken(null);
   }
 
   /** The same with a schema at the front of the search path. */
@@ -222,6 +240,7 @@ public record PlanningContext(
         rowSecurity,
         generatedKeys,
         definition,
+        resolution,
         token);
   }
 
@@ -242,6 +261,7 @@ public record PlanningContext(
         rowSecurity,
         generatedKeys,
         definition,
+        resolution,
         token);
   }
 
@@ -252,22 +272,7 @@ public record PlanningContext(
 
   /** The same for text in another dialect. */
   public PlanningContext withDialect(Dialect other) {
-    return new PlanningContext(
-        catalog,
-        schema,
-        laterSchemas,
-        temporarySchema,
-        user,
-        statistics,
-        newObjectId,
-        internal,
-        rewrites,
-        other,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        definition,
-        token);
+    return with(other, definition, resolution);
   }
 
   /** The same with the limits of a token, or without any for null. */
@@ -287,6 +292,7 @@ public record PlanningContext(
         rowSecurity,
         generatedKeys,
         definition,
+        resolution,
         other);
   }
 
@@ -302,11 +308,52 @@ public record PlanningContext(
    * search path, as in PostgreSQL; called by a stored definition, it does not.
    */
   public PlanningContext inside(FunctionDefinition function) {
-    return definition == null ? this : inside(definition.calling(function));
+    return inside(definition == null ? null : definition.calling(function))
+        .bound(function.id(), function.body());
   }
 
   /** The same inside a stored definition, or outside of any for null. */
   public PlanningContext inside(@Nullable DefinitionScope other) {
+    return with(dialect, other, Resolution.NONE);
+  }
+
+  /** The same for the query of a view. */
+  public PlanningContext inside(ViewDefinition view) {
+    return inside(view.name(), view.id()).bound(view.id(), view.sql());
+  }
+
+  /** The same for the query of a materialized view. */
+  public PlanningContext insideQuery(TableDefinition view) {
+    return inside(view.name(), view.id()).bound(view.id(), Objects.requireNonNull(view.query()));
+  }
+
+  /** The same with the dialect and the objects that a stored text was bound to. */
+  public PlanningContext bound(long ownerId, String sql) {
+    return bound(catalog.binding(ownerId, sql));
+  }
+
+  /** The same with a binding, or without any for null. */
+  public PlanningContext bound(@Nullable Binding binding) {
+    return with(
+        binding == null ? dialect : Objects.requireNonNullElse(binding.dialect(), dialect),
+        definition,
+        new Resolution(binding, null));
+  }
+
+  /** The same for a text whose names are recorded. */
+  public PlanningContext recordingTo(ResolvedNames names) {
+    return with(dialect, definition, new Resolution(resolution.binding(), names));
+  }
+
+  /** Tells the recorder, if there is one, what a name means. */
+  public void note(Consumer<ResolvedNames> finding) {
+    if (resolution.recorder() != null) {
+      finding.accept(resolution.recorder());
+    }
+  }
+
+  private PlanningContext with(
+      Dialect otherDialect, @Nullable DefinitionScope scope, Resolution other) {
     return new PlanningContext(
         catalog,
         schema,
@@ -317,10 +364,11 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
-        dialect,
+        otherDialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
+        scope,
         other,
         token);
   }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * <p>Calls of functions are expanded, and some of Calcite's rewrites copy their operands, so
  * nesting can double the work with each level. Every {@link CancelPoint} counts as a step.
  */
-final class PlanningLimits {
+public final class PlanningLimits {
   private static final long STEPS = 2_000_000;
   private static final long STEPS_PER_CHARACTER = 200;
 
@@ -36,7 +36,7 @@ final class PlanningLimits {
    * @param depth the depth of its syntax tree
    * @throws DatabaseException 54001 when it takes too many steps
    */
-  static <T> T within(String sql, int depth, Supplier<T> planning) {
+  public static <T> T within(String sql, int depth, Supplier<T> planning) {
     PlanningLimits limits = new PlanningLimits(sql);
     Supplier<T> counted = () -> CancelPoint.during(limits::step, planning);
     try {
@@ -44,6 +44,15 @@ final class PlanningLimits {
     } catch (RuntimeException failure) {
       // Calcite wraps and sometimes replaces what a step has thrown.
       throw limits.steps > limits.limit ? limits.exceeded() : failure;
+    }
+  }
+
+  /** Binds stored texts, whose depth is not known beforehand. */
+  static <T> T ofAnyDepth(Supplier<T> planning) {
+    try {
+      return planning.get();
+    } catch (StackOverflowError e) {
+      return onDeepStack(planning);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.planner;
 
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.definition.ConstantTexts;
 import io.phenixdb.planner.literal.LiteralTemplate;
 import io.phenixdb.planner.literal.TemplatePlan;
 import io.phenixdb.planner.parameter.ParameterCasts;
@@ -10,6 +12,7 @@ import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.routine.EmbeddedPlan;
 import io.phenixdb.planner.routine.Variables;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.List;
@@ -63,4 +66,16 @@ public interface StatementPlanner {
 
   /** Plans what follows for the rows that a referential action changes. */
   ReferentialUpdate plan(RowRules.Change change, PlanningContext context);
+
+  /**
+   * Binds the definitions of a command that is about to run, and adds the changes of their
+   * dependents.
+   */
+  Command bind(Command command, PlanningContext context, ConstantTexts texts);
+
+  /** The changes that bind the definitions of earlier releases. */
+  List<CatalogChange> bindUnbound(PlanningContext context);
+
+  /** A sentence for each stored definition that is invalid or ambiguous. */
+  List<String> checkDefinitions(PlanningContext context, ConstantTexts texts);
 }

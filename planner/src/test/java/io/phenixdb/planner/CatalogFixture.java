@@ -6,6 +6,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.convert.StatementScope;
+import io.phenixdb.planner.definition.ConstantTexts;
 import io.phenixdb.planner.expression.ConstantEvaluation;
 import io.phenixdb.planner.file.FileTables;
 import io.phenixdb.planner.graph.GraphTableRewriter;
@@ -29,7 +30,10 @@ public final class CatalogFixture {
   /** Runs definitions, separated by semicolons. */
   public CatalogFixture define(String script) {
     for (ParsedStatement statement : PhenixParser.parseScript(script)) {
-      apply(((Command.ChangeCatalog) command(statement.text())).changes());
+      Command bound =
+          new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE)
+              .bind((Command) command(statement.text()), context(), ConstantTexts.UNCHANGED);
+      apply(((Command.ChangeCatalog) bound).changes());
     }
     return this;
   }

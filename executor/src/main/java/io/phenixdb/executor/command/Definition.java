@@ -2,19 +2,14 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.engine.SchemaChange;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog changes of a running statement. Confined to the session. */
 final class Definition {
   private final CommandContext context;
-
-  private final Set<Long> dependencies = new LinkedHashSet<>();
 
   /** Null until it is needed, since it involves every shard. */
   private @Nullable SchemaChange change;
@@ -52,9 +47,7 @@ final class Definition {
   void apply(List<CatalogChange> changes) {
     changes.forEach(context.activity()::begins);
     changes.forEach(each -> change().add(each));
-    for (CatalogChange each : changes) {
-      Dependencies.readBy(each, context.planning()).forEach(dependencies::add);
-    }
+
     ShardCommands.follow(changes, context);
   }
 
@@ -63,7 +56,5 @@ final class Definition {
     if (change != null) {
       change.complete();
     }
-    dependencies.forEach(context.transaction()::dependOn);
-    dependencies.clear();
   }
 }

@@ -63,7 +63,7 @@ final class DefinitionCommands {
   }
 
   private Outcome step(Command command, Definition definition, Function<Command, Outcome> others) {
-    return switch (command) {
+    return switch (bound(command, definition.context())) {
       case Command.ChangeCatalog change -> change(change, definition);
       case Command.ChangeAndFill change -> {
         new FillCommand(runner, definition).run(change);
@@ -83,6 +83,10 @@ final class DefinitionCommands {
         yield others.apply(command);
       }
     };
+  }
+
+  private static Command bound(Command command, CommandContext context) {
+    return context.planner().bind(command, context.planning(), context.constants());
   }
 
   private Outcome change(Command.ChangeCatalog change, Definition definition) {
@@ -194,7 +198,7 @@ final class DefinitionCommands {
   Outcome createTableAs(
       Command.CreateTableAs create, @Nullable Object[] parameters, CommandContext context) {
     Definition definition = new Definition(context);
-    definition.apply(create.changes());
+    definition.apply(((Command.CreateTableAs) bound(create, context)).changes());
     PlannedStatement filling = context.plan(create.insertSql());
     if (filling instanceof Command.RefreshContinuous refresh) {
       // Before the sources are locked. The commit marks the view stale if they are written

@@ -5,11 +5,17 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.statistics.SampledStatistics;
+import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.executor.value.DefinitionConstants;
+import io.phenixdb.planner.GeneratedKeys;
+import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
@@ -17,8 +23,10 @@ import io.phenixdb.storage.engine.TableStorage;
 import io.phenixdb.storage.read.RowIdSet;
 import io.phenixdb.storage.report.CheckReport;
 import io.phenixdb.storage.type.DataType;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves between tiers, checkpoints and checks. */
@@ -158,8 +166,24 @@ final class MaintenanceCommands {
 
   Outcome check(CommandContext context) {
     CheckReport report = context.engine().check();
+    PlanningContext planning =
+        new PlanningContext(
+            context.engine().catalog(),
+            Catalog.DEFAULT_SCHEMA,
+            AccessControl.NO_USER,
+            _ -> 1,
+            () -> 0,
+            GeneratedKeys.NONE);
+    List<String> definitions =
+        context
+            .planner()
+            .checkDefinitions(
+                planning, new DefinitionConstants(() -> DatetimeInput.in(ZoneOffset.UTC)));
     List<List<String>> rows =
-        report.problems().stream().map(problem -> List.of("ERROR", problem)).toList();
+        Stream.concat(
+                report.problems().stream().map(problem -> List.of("ERROR", problem)),
+                definitions.stream().map(problem -> List.of("WARNING", problem)))
+            .toList();
     String verified =
         "verified "
             + report.blocksVerified()

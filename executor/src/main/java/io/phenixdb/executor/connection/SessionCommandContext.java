@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.ConstraintModes;
@@ -93,6 +94,11 @@ final class SessionCommandContext implements CommandContext {
   @Override
   public PlannedStatement planAsOwner(String sql, TableDefinition view) {
     return preparer.planAsOwner(sql, view, session.schema(), transaction());
+  }
+
+  @Override
+  public StatementPlanner planner() {
+    return services.planner();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.phenixdb.executor.workload.StatementOrigin;
 import io.phenixdb.executor.workload.StatementTracker;
 import io.phenixdb.planner.GeneratedKeys;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.Resolution;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
@@ -298,7 +299,7 @@ final class StatementPreparer {
     String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, view.id()));
     PlanningContext context =
         context(GeneratedKeys.NONE, catalog, schema, transaction::newObjectId, true);
-    return services.planner().plan(sql, context.withUser(owner).inside(view.name(), view.id()));
+    return services.planner().plan(sql, context.withUser(owner).insideQuery(view));
   }
 
   /** The session's user stays a superuser as long as no role has that name. */
@@ -371,6 +372,7 @@ final class StatementPreparer {
         rowSecurity,
         generatedKeys,
         null,
+        Resolution.NONE,
         token);
   }
 

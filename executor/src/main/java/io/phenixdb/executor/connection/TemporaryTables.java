@@ -7,7 +7,6 @@ import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -113,8 +112,20 @@ public final class TemporaryTables {
             tableId -> 1,
             transaction::newObjectId,
             GeneratedKeys.NONE);
-    for (CatalogChange change : ((Command.ChangeCatalog) planner.plan(drop, context)).changes()) {
-      transaction.change(change);
+    apply((Command) planner.plan(drop, context), transaction, context);
+  }
+
+  /** A drop has stages where it takes columns of other tables along. */
+  private static void apply(Command drop, Transaction transaction, PlanningContext context) {
+    if (drop instanceof Command.Stages all) {
+      all.stages()
+          .forEach(stage ->
+              apply(
+                  stage.apply(context.unrestrictedIn(transaction.catalog())),
+                  transaction,
+                  context));
+    } else {
+      ((Command.ChangeCatalog) drop).changes().forEach(transaction::change);
     }
   }
 }

@@ -6,8 +6,9 @@ import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What one call of a routine is, and what it may do. Confined to the statement's thread. */
@@ -17,8 +18,8 @@ final class Frame {
   private final boolean topLevel;
   private int openHandlers;
 
-  /** The table of the trigger whose WHEN condition this evaluates, or null. */
-  private @Nullable QualifiedName conditionOn;
+  /** Gives the context of the WHEN condition that this evaluates, or null. */
+  private @Nullable UnaryOperator<PlanningContext> condition;
 
   /**
    * A call.
@@ -33,9 +34,9 @@ final class Frame {
   }
 
   /** The frame for the trigger's WHEN condition, which is a stored definition of its table. */
-  Frame ofCondition(QualifiedName table) {
+  Frame ofCondition(TableDefinition table, String sql) {
     Frame frame = new Frame(function, owner, false);
-    frame.conditionOn = table;
+    frame.condition = session -> session.inside(table.name(), owner).bound(table.id(), sql);
     return frame;
   }
 
@@ -84,9 +85,15 @@ final class Frame {
   /** What its statements are planned with. */
   PlanningContext planning(RoutineHost host) {
     PlanningContext session = host.planning();
-    if (conditionOn != null) {
-      return session.inside(conditionOn, owner);
+    if (condition != null) {
+      return condition.apply(session);
     }
+    return definition().traits().standardBody()
+        ? ofBody(session).bound(definition().id(), definition().body())
+        : ofBody(session);
+  }
+
+  private PlanningContext ofBody(PlanningContext session) {
     FunctionDefinition.Options options = definition().traits();
     if (!(function.site() instanceof InterpretedFunction.Site site)) {
       return session;

@@ -270,7 +270,7 @@ public final class RoutineRunner implements Routines {
 
   private boolean holds(TriggerCall call, String condition) {
     Statements statements =
-        new Statements(this, host, cache, frame(call).ofCondition(call.table().name()));
+        new Statements(this, host, cache, frame(call).ofCondition(call.table(), condition));
     return statements.holds(
         Sql.ofExpression(condition, -1),
         TriggerVariables.of(call, false, Map.of(), statements.context()));

@@ -4,9 +4,12 @@ import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.value.DefinitionConstants;
 import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.definition.ConstantTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -61,6 +64,14 @@ public interface CommandContext {
 
   /** What a statement would be planned with if the user sent it now. */
   PlanningContext planning();
+
+  /** The planner of the database. */
+  StatementPlanner planner();
+
+  /** Reads the literals of definitions with the settings of the session. */
+  default ConstantTexts constants() {
+    return new DefinitionConstants(() -> execution(new @Nullable Object[0], null).datetimeInput());
+  }
 
   /** Notes that the session has created the database's first role, and keeps the rights it had. */
   void createdFirstRole();

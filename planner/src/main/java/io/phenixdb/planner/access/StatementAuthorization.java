@@ -235,27 +235,7 @@ public final class StatementAuthorization {
         created.add(create.table().id());
       }
     }
-    changes.stream().filter(change -> !follows(change)).forEach(change -> change(change, created));
-  }
-
-  /**
-   * Whether a change only rewrites the query of a view, which follows another change of the
-   * statement and keeps its meaning. A view that a user replaces gets a new id.
-   */
-  private boolean follows(CatalogChange change) {
-    if (change instanceof CatalogChange.CreateView create
-        && catalog.view(create.view().name()) instanceof ViewDefinition before) {
-      return !before.equals(create.view())
-          && before.with(before.name(), create.view().sql()).equals(create.view());
-    }
-    if (change instanceof CatalogChange.AlterTable alter
-        && catalog.table(alter.table().id()) instanceof TableDefinition before
-        && before.query() != null) {
-      return alter.table().query() instanceof String query
-          && !before.equals(alter.table())
-          && before.withQuery(query).equals(alter.table());
-    }
-    return false;
+    changes.forEach(change -> change(change, created));
   }
 
   private void change(CatalogChange change, Set<Long> created) {
@@ -348,6 +328,7 @@ public final class StatementAuthorization {
       // RolePlanner and GrantPlanner make these after checks of their own.
       case CatalogChange.PutRole ignored -> {}
       case CatalogChange.DropRole ignored -> {}
+      case CatalogChange.Bind _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}
       case CatalogChange.RevokePrivilege ignored -> {}

@@ -3,6 +3,7 @@ package io.phenixdb.planner.convert;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.catalog.ReadGuard;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.system.SystemTable;
@@ -67,7 +68,7 @@ final class ActingUser {
       return planning.get();
     }
     PlanningContext user = view.invoker() ? acting : ownerOf(SecuredObject.Kind.VIEW, view.id());
-    return as(user.inside(view.name(), view.id()), planning);
+    return as(user.inside(view), planning);
   }
 
   /** Plans a policy, constraint, default or generated column of a table. */
@@ -77,8 +78,7 @@ final class ActingUser {
 
   /** Plans the query of a materialized view in the name of its owner. */
   <T> T asOwnerOf(TableDefinition view, Supplier<T> planning) {
-    return as(
-        ownerOf(SecuredObject.Kind.TABLE, view.id()).inside(view.name(), view.id()), planning);
+    return as(ownerOf(SecuredObject.Kind.TABLE, view.id()).insideQuery(view), planning);
   }
 
   private PlanningContext ownerOf(SecuredObject.Kind kind, long id) {
@@ -202,7 +202,8 @@ final class ActingUser {
       public RelNode visible(TableDefinition table, LogicalTableScan scan) {
         RelNode rows = super.visible(table, scan);
         SqlNode bound = ((SqlSelect) StoredSql.query(partition.sql())).getWhere();
-        Filter filter = bound == null ? null : filter(table, bound);
+        Filter filter =
+            bound == null ? null : filter(table, StoredExpression.overPartitionKeys(table, bound));
         return filter == null ? rows : LogicalFilter.create(rows, filter.getCondition());
       }
     };

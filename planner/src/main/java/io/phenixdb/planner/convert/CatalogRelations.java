@@ -13,10 +13,12 @@ import io.phenixdb.planner.catalog.ReadGuard;
 import io.phenixdb.planner.catalog.Scans;
 import io.phenixdb.planner.catalog.SystemTableAdapter;
 import io.phenixdb.planner.catalog.WorkingTable;
+import io.phenixdb.planner.definition.Definitions;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.ConversionOperator;
 import io.phenixdb.planner.function.ExpressionBuilder;
 import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
@@ -26,12 +28,11 @@ import io.phenixdb.planner.time.AggregateQueries;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -119,13 +120,13 @@ final class CatalogRelations implements Relations {
   }
 
   @Override
-  public <T> T inside(FunctionDefinition function, Supplier<T> binding) {
-    return user.as(context().inside(function), binding);
+  public <T> T in(PlanningContext other, Supplier<T> binding) {
+    return user.as(other, binding);
   }
 
-  @Override
-  public <T> T inside(TypeDefinition domain, Supplier<T> binding) {
-    return user.as(context().inside(domain.name(), domain.id()), binding);
+  /** The stored definitions, seen from a context. */
+  Definitions definitions(PlanningContext other) {
+    return new Definitions(other, planning);
   }
 
   @Override
@@ -178,9 +179,9 @@ final class CatalogRelations implements Relations {
     Object found =
         names.size() > 2
             ? null
-            : context()
+            : new CatalogNames(context())
                 .<Object>find(
-                    names,
+                    written,
                     name ->
                         catalog.table(name) instanceof TableDefinition table
                             ? table
@@ -274,6 +275,14 @@ final class CatalogRelations implements Relations {
           SqlState.UNDEFINED_TABLE,
           "relation \"" + String.join(".", name.names) + "\" does not exist");
     }
+    String found = table.schema();
+    context()
+        .note(names -> {
+          names.use(Reference.toBuiltIn(simple));
+          if (!found.equals(SystemTableDefinitions.PG_CATALOG)) {
+            names.objects.put(name, new QualifiedName(found, simple));
+          }
+        });
     user.guard().read(table);
     RelNode scan =
         Scans.of(

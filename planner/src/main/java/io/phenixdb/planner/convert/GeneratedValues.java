@@ -4,7 +4,7 @@ import io.phenixdb.planner.builtin.JsonFunction;
 import io.phenixdb.planner.builtin.TrigramFunction;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.query.QueryPlanning;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -42,10 +42,11 @@ final class GeneratedValues {
       // The times of versions are defaults: storage gives them their values.
       if (sql != null && column.isIndexTerms()) {
         expressions.put(
-            ordinal, terms(planning.storedExpression(StoredSql.expression(sql), table), column));
+            ordinal,
+            terms(planning.storedExpression(StoredExpression.of(table.id(), sql), table), column));
       } else if (sql != null && SystemVersioning.words(table, column) == null) {
-        SqlNode parsed = StoredSql.expression(sql);
-        SqlNode converted = Assigned.to(column.type(), parsed);
+        SqlNode converted =
+            StoredExpression.of(table.id(), sql, tree -> Assigned.to(column.type(), tree));
         Expression value = planning.storedExpression(converted, table);
         expressions.put(ordinal, column.isIndexCondition() ? trueOrNull(value) : value);
       }

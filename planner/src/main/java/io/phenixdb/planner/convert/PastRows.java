@@ -10,7 +10,6 @@ import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.resolve.TableNameShuttle;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
@@ -119,7 +118,9 @@ final class PastRows extends SqlShuttle {
           "ALTER TABLE ... ADD SYSTEM VERSIONING lets it do so from now on");
     }
     SqlNode query = query(table, view, past);
-    return relations.define(() -> relations.typed(relations.bind(query), shown(table)));
+    return relations.define(() ->
+        CatalogRelations.from(
+            table.name(), relations.typed(relations.bind(query).rel(), shown(table))));
   }
 
   /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
@@ -141,9 +142,11 @@ final class PastRows extends SqlShuttle {
   /** A view over the past of its tables; those that keep no history are as they are now. */
   private SqlIdentifier rows(PastTable past, ViewDefinition view, boolean delegated) {
     boolean[] found = {false};
+    SqlNode parsed = StoredSql.query(view.sql());
     SqlNode stored =
-        new NameQualifier(context.inside(view.name(), view.id()))
-            .qualify(StoredSql.query(view.sql()));
+        context.catalog().binding(view.id(), view.sql()) == null
+            ? relations.definitions(context.inside(view)).qualified(parsed)
+            : parsed;
     ViewHistoryAccess access = new ViewHistoryAccess(view, stored, context, delegated);
     access.requireAllowed(past);
     SqlNode query =

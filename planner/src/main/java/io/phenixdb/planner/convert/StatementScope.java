@@ -28,7 +28,6 @@ import io.phenixdb.planner.optimize.SubqueryParameters;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.physical.PhysicalPlan;
 import io.phenixdb.planner.policy.RowConditions;
-import io.phenixdb.planner.query.LabelUses;
 import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.syntax.Selects;
@@ -43,7 +42,6 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -305,17 +303,26 @@ public final class StatementScope implements QueryPlanning {
   }
 
   @Override
-  public LabelUses labelUses(SqlNode query, EnumType enumeration) {
-    StatementScope scope = new StatementScope(user.context(), graphs, constants);
-    scope.columns(query);
-    return scope.coercion.labels().of(enumeration);
+  public String digest(SqlNode query) {
+    return RelOptUtil.toString(user.describing(() -> bind(CopyingShuttle.copy(query))).rel());
   }
 
   @Override
   public ResolvedNames resolvedNames(SqlNode query) {
-    StatementScope scope = new StatementScope(user.context(), graphs, constants);
-    ResolvedNames names = scope.binder.expressions().columns().record();
-    scope.columns(CopyingShuttle.copy(query));
+    try {
+      return resolvedNames(query, true);
+    } catch (DatabaseException e) {
+      // The body of a function may be invalid for the moment. Its callers keep their meaning.
+      return resolvedNames(query, false);
+    }
+  }
+
+  private ResolvedNames resolvedNames(SqlNode query, boolean inlinesFunctions) {
+    ResolvedNames names = new ResolvedNames();
+    StatementScope scope = new StatementScope(user.context().recordingTo(names), graphs, constants);
+    scope.coercion.recordTo(names);
+    scope.binder.expressions().userFunctions().setInlining(inlinesFunctions);
+    names.result.addAll(scope.columns(CopyingShuttle.copy(query)));
     return names;
   }
 

@@ -105,8 +105,10 @@ import io.phenixdb.planner.ddl.access.RolePlanner;
 import io.phenixdb.planner.ddl.access.TokenPlanner;
 import io.phenixdb.planner.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.ddl.alter.ClusterPlanner;
+import io.phenixdb.planner.ddl.alter.CompositePlanner;
 import io.phenixdb.planner.ddl.alter.IndexRenewal;
 import io.phenixdb.planner.ddl.alter.TierPolicyPlanner;
+import io.phenixdb.planner.ddl.alter.TypePlanner;
 import io.phenixdb.planner.ddl.foreign.ForeignTablePlanner;
 import io.phenixdb.planner.ddl.foreign.ServerPlanner;
 import io.phenixdb.planner.ddl.graph.AlterGraphPlanner;
@@ -116,20 +118,16 @@ import io.phenixdb.planner.ddl.routine.CallPlanner;
 import io.phenixdb.planner.ddl.routine.FunctionPlanner;
 import io.phenixdb.planner.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.ddl.schema.CollationPlanner;
-import io.phenixdb.planner.ddl.schema.CompositePlanner;
 import io.phenixdb.planner.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.ddl.schema.DropPlanner;
-import io.phenixdb.planner.ddl.schema.DropTypePlanner;
 import io.phenixdb.planner.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.ddl.schema.PartitionPlanner;
 import io.phenixdb.planner.ddl.schema.Partitions;
 import io.phenixdb.planner.ddl.schema.RenameSchemaPlanner;
 import io.phenixdb.planner.ddl.schema.SchemaPlanner;
 import io.phenixdb.planner.ddl.schema.TierPlanner;
-import io.phenixdb.planner.ddl.schema.TypePlanner;
 import io.phenixdb.planner.ddl.schema.ViewPlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.session.BackupPlanner;
 import io.phenixdb.planner.ddl.session.CopyPlanner;
 import io.phenixdb.planner.ddl.session.DatabasePlanner;
@@ -206,12 +204,9 @@ public final class CommandPlanner {
       case RoutineStatement routine -> new FunctionPlanner(scope).plan(routine);
       case CallProcedure call -> CallPlanner.plan(call, scope);
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
-      case DropStatement drop
-          when drop.object() == SchemaObject.TYPE || drop.object() == SchemaObject.DOMAIN ->
-          new DropTypePlanner(scope, drop).plan();
+
       case CreateCollation create -> new CollationPlanner(scope).create(create);
-      case DropStatement drop when drop.object() == SchemaObject.COLLATION ->
-          new CollationPlanner(scope).drop(drop);
+
       case CreateServer create -> new ServerPlanner(scope).create(create);
       case AlterServer alter -> new ServerPlanner(scope).alter(alter);
       case DropStatement drop when drop.object() == SchemaObject.SERVER ->
@@ -340,11 +335,11 @@ public final class CommandPlanner {
             .forEach(each -> tables.put(each.id(), each));
       }
     }
-    Dependencies dependencies = new Dependencies(scope);
+
     List<TableDefinition> open = new ArrayList<>(tables.values());
     if (statement.cascade()) {
       for (Command.SomeRows partition : partitions) {
-        for (TableDefinition other : dependencies.referring(partition.table().id())) {
+        for (TableDefinition other : scope.referring(partition.table().id())) {
           if (tables.putIfAbsent(other.id(), other) == null) {
             open.add(other);
           }
@@ -352,7 +347,7 @@ public final class CommandPlanner {
       }
     }
     for (int i = 0; i < open.size(); i++) {
-      for (TableDefinition other : dependencies.referring(open.get(i).id())) {
+      for (TableDefinition other : scope.referring(open.get(i).id())) {
         if (tables.containsKey(other.id())) {
           continue;
         }

@@ -215,7 +215,9 @@ final class ConflictPlanner {
     String sql = CanonicalText.of(Objects.requireNonNull(bare));
     List<ColumnDefinition> columns = target.definition().columns();
     for (int i = 0; i < columns.size(); i++) {
-      if (sql.equals(columns.get(i).generationSql()) && columns.get(i).name().startsWith(prefix)) {
+      if (columns.get(i).name().startsWith(prefix)
+          && columns.get(i).generationSql() instanceof String kept
+          && scope.areEquivalent(sql, kept, target.definition())) {
         return i;
       }
     }

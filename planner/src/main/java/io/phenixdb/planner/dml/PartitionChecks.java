@@ -1,9 +1,10 @@
 package io.phenixdb.planner.dml;
 
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.physical.ModifyPlan;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** What the partitions of a table demand of new rows. */
@@ -28,22 +30,21 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
     PartitionConditions conditions = new PartitionConditions(table);
     List<ModifyPlan.Check> checks = new ArrayList<>();
     if (conditions.ofTable() instanceof String inAny) {
-      checks.add(check("any partition", inAny, ModifyPlan.Check.Rule.PARTITION));
+      checks.add(check("any partition", overKeys(inAny), ModifyPlan.Check.Rule.PARTITION));
     }
     if (named != null) {
       checks.add(within(named));
     }
     for (Partitioning.Partition partition :
         Objects.requireNonNull(table.partitioning()).all().toList()) {
-      UnaryOperator<String> own =
-          condition ->
-              "CASE WHEN " + conditions.within(partition.viewId()) + " THEN " + condition + " END";
+      UnaryOperator<SqlNode> own =
+          condition -> Trees.when(overKeys(conditions.within(partition.viewId())), condition, null);
       for (ColumnDefinition column : table.columns()) {
         if (partition.notNull().contains(column.id())) {
           checks.add(
               check(
                   column.name(),
-                  own.apply(Identifiers.text(column.name()) + " IS NOT NULL"),
+                  own.apply(Trees.isNotNull(Trees.name(column.name()))),
                   ModifyPlan.Check.Rule.NOT_NULL));
         }
       }
@@ -51,7 +52,10 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
           .filter(check -> !stored || !check.notValid())
           .forEach(check ->
               checks.add(
-                  check(check.name(), own.apply(check.sql()), ModifyPlan.Check.Rule.CONSTRAINT)));
+                  check(
+                      check.name(),
+                      own.apply(StoredExpression.of(table.id(), check.sql())),
+                      ModifyPlan.Check.Rule.CONSTRAINT)));
     }
     return checks;
   }
@@ -60,12 +64,15 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
   ModifyPlan.Check within(ViewDefinition partition) {
     return check(
         "partition " + partition.name().name(),
-        new PartitionConditions(table).within(partition.id()),
+        overKeys(new PartitionConditions(table).within(partition.id())),
         ModifyPlan.Check.Rule.PARTITION);
   }
 
-  private ModifyPlan.Check check(String name, String condition, ModifyPlan.Check.Rule rule) {
-    return new ModifyPlan.Check(
-        name, scope.storedExpression(StoredSql.expression(condition), table), rule);
+  private ModifyPlan.Check check(String name, SqlNode condition, ModifyPlan.Check.Rule rule) {
+    return new ModifyPlan.Check(name, scope.storedExpression(condition, table), rule);
+  }
+
+  private SqlNode overKeys(String condition) {
+    return StoredExpression.overPartitionKeys(table, StoredSql.expression(condition));
   }
 }

@@ -11,7 +11,7 @@ import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.physical.ModifyPlan;
 import io.phenixdb.planner.policy.RowConditions;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.system.SystemTableDefinitions;
@@ -283,8 +283,11 @@ record TargetTable(
     if (sql == null) {
       return new Expression.Constant(null, column.type());
     }
-    SqlNode parsed = StoredSql.expression(sql);
-    SqlNode converted = Assigned.to(column.type(), parsed);
+    SqlNode converted =
+        StoredExpression.of(
+            column.defaultSql() == null ? column.domainId() : definition.id(),
+            sql,
+            tree -> Assigned.to(column.type(), tree));
     return scope.defaultValue(converted, definition);
   }
 
@@ -340,7 +343,7 @@ record TargetTable(
         checks.add(
             new ModifyPlan.Check(
                 check.name(),
-                condition(StoredSql.expression(check.sql()), scope),
+                condition(StoredExpression.of(definition.id(), check.sql()), scope),
                 ModifyPlan.Check.Rule.CONSTRAINT));
       }
     }

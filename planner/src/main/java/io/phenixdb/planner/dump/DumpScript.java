@@ -3,25 +3,30 @@ package io.phenixdb.planner.dump;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.session.DdlText;
 import io.phenixdb.planner.ddl.session.PartitionText;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.catalog.StoredTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
@@ -96,19 +101,31 @@ public final class DumpScript {
   }
 
   /**
-   * A statement with expressions, which may name other objects of its schema without the schema.
+   * A statement with texts of an object, in their dialect. An unbound text may need its owner's
+   * schema.
    */
-  private void add(QualifiedName object, String statement) {
-    boolean local =
-        Stream.concat(
-                Stream.of(catalog.tables(), catalog.views(), catalog.sequences(), catalog.types())
-                    .flatMap(objects -> objects.keySet().stream()),
-                catalog.functions().stream().map(FunctionDefinition::name))
-            .filter(name -> name.schema().equals(object.schema()) && !name.equals(object))
-            .anyMatch(name ->
-                DependentTexts.mentions(statement.replace(ObjectText.name(name), ""), name.name()));
-    use(local ? object.schema() : Catalog.DEFAULT_SCHEMA);
-    steps.add(DumpStep.of(statement));
+  private void add(SchemaMember object, String statement) {
+    List<StoredText> texts =
+        (object instanceof PropertyGraphDefinition graph ? graph.tableIds() : List.of(object.id()))
+            .stream()
+                .flatMap(id -> StoredTexts.of(catalog, id).stream())
+                .filter(each -> statement.contains(each.sql()))
+                .sorted(Comparator.comparingInt(each -> each.sql().length()))
+                .toList();
+    use(
+        texts.stream().anyMatch(each -> catalog.binding(each.ownerId(), each.sql()) == null)
+            ? object.name().schema()
+            : Catalog.DEFAULT_SCHEMA);
+    boolean postgres =
+        !texts.isEmpty()
+            && catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
+                instanceof Binding binding
+            && binding.dialect() == Dialect.POSTGRESQL;
+    (postgres
+            ? Stream.of("SET catalog_names = postgresql", statement, "RESET catalog_names")
+            : Stream.of(statement))
+        .map(DumpStep::of)
+        .forEach(steps::add);
   }
 
   private void use(String wanted) {
@@ -118,11 +135,22 @@ public final class DumpScript {
     }
   }
 
-  private boolean callsFunction(@Nullable String sql) {
-    return sql != null
-        && catalog.functions().stream()
-            .map(FunctionDefinition::name)
-            .anyMatch(name -> DependentTexts.mentions(sql, name.name()));
+  /** Whether a default or a check needs a statement of its own, when everything else exists. */
+  private boolean isLate(SchemaMember owner, @Nullable String sql) {
+    if (sql == null) {
+      return false;
+    }
+    return catalog.binding(owner.id(), sql) instanceof Binding binding
+        ? binding.dialect() == Dialect.POSTGRESQL
+            || binding.references().stream()
+                .map(Reference::objectId)
+                .anyMatch(id ->
+                    id > 0
+                        && id != owner.id()
+                        && catalog.sequence(id) == null
+                        && (catalog.type(id) == null || owner instanceof TypeDefinition))
+        : catalog.functions().stream()
+            .anyMatch(each -> FunctionBodies.mentions(sql, each.name().name()));
   }
 
   private void definitions() {
@@ -153,7 +181,7 @@ public final class DumpScript {
     catalog.functions().stream()
         .filter(function -> isPermanent(function.name().schema()))
         .sorted(Comparator.comparing(function -> function.traits().aggregate() != null))
-        .forEach(function -> add(function.name(), RoutineText.of(function, catalog)));
+        .forEach(function -> add(function, RoutineText.of(function, catalog, false)));
   }
 
   /** A type, after those that it uses. */
@@ -164,13 +192,14 @@ public final class DumpScript {
     catalog.types().values().stream()
         .filter(other -> type.uses(other.id()))
         .forEach(other -> type(other, written));
-    String defaultSql = callsFunction(type.defaultSql()) ? null : type.defaultSql();
-    add(type.name(), text.of(type.with(type.nullable(), defaultSql, checks(type.checks(), false))));
+    String defaultSql = isLate(type, type.defaultSql()) ? null : type.defaultSql();
+    add(type, text.of(type.with(type.nullable(), defaultSql, checks(type, type.checks(), false))));
   }
 
-  private List<CheckDefinition> checks(List<CheckDefinition> all, boolean late) {
+  private List<CheckDefinition> checks(
+      SchemaMember owner, List<CheckDefinition> all, boolean late) {
     return all.stream()
-        .filter(check -> (check.notValid() || callsFunction(check.sql())) == late)
+        .filter(check -> (check.notValid() || isLate(owner, check.sql())) == late)
         .sorted(Comparator.comparing(CheckDefinition::name))
         .toList();
   }
@@ -179,24 +208,23 @@ public final class DumpScript {
     TableDraft plain = new TableDraft(table);
     plain.columns.replaceAll(column ->
         ColumnChanges.identified(
-            callsFunction(column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column,
+            isLate(table, column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column,
             IdentityKind.NONE,
             0));
     plain.uniqueKeys.sort(Comparator.comparing(KeyDefinition::name));
     plain.foreignKeys.clear();
     plain.checks.clear();
-    plain.checks.addAll(checks(table.checks(), false));
+    plain.checks.addAll(checks(table, table.checks(), false));
     plain.tiering = null;
     plain.validTime = null;
     plain.query = null;
     plain.lineage = Lineage.NONE;
-    add(table.name(), text.of(plain.definition()));
+    add(table, text.of(plain.definition()));
     TableStatements statements = new TableStatements(table, catalog);
     statements.period().forEach(this::add);
     statements.comments().forEach(this::add);
     partitions(table)
-        .forEach(
-            partition -> partition.creation().forEach(statement -> add(table.name(), statement)));
+        .forEach(partition -> partition.creation().forEach(statement -> add(table, statement)));
   }
 
   /** The partitions of a table: those of each level by name, each before its own. */
@@ -213,17 +241,17 @@ public final class DumpScript {
   private void indexesAndViews() {
     tables.stream().filter(table -> table.continuous() == null).forEach(this::indexes);
     for (PropertyGraphDefinition graph : permanent(catalog.graphs())) {
-      add(graph.name(), text.of(graph));
+      add(graph, text.of(graph));
       if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
         steps.add(
             DumpStep.warning(
                 "the learned edge probabilities of graph " + graph.name() + " are left out"));
       }
     }
-    for (QualifiedName name : ViewOrder.of(catalog)) {
+    for (QualifiedName name : DumpOrder.ofViews(catalog)) {
       TableDefinition table = catalog.table(name);
       add(
-          name,
+          requireNonNull(SchemaMember.relation(catalog, name)),
           table == null
               ? text.of(requireNonNull(catalog.view(name)))
               : new TableStatements(table, catalog).materialization(state));
@@ -232,38 +260,45 @@ public final class DumpScript {
   }
 
   private void indexes(TableDefinition table) {
-    new TableStatements(table, catalog)
-        .indexes()
-        .forEach(statement -> add(table.name(), statement));
+    new TableStatements(table, catalog).indexes().forEach(statement -> add(table, statement));
   }
 
   private void rules() {
+    // A function is bound by a second definition, since it may use anything that came after the
+    // first.
+    catalog.functions().stream()
+        .filter(function ->
+            isPermanent(function.name().schema()) && function.traits().aggregate() == null)
+        .filter(function ->
+            function.traits().standardBody()
+                || catalog.dependencies().bindingsOf(function.id()).stream()
+                    .flatMap(each -> each.references().stream())
+                    .anyMatch(each -> each.objectId() > 0 && catalog.type(each.objectId()) == null))
+        .forEach(function -> add(function, RoutineText.of(function, catalog, true)));
     for (TypeDefinition domain : permanent(catalog.types())) {
       String alter = "ALTER DOMAIN " + ObjectText.name(domain.name());
-      if (callsFunction(domain.defaultSql())) {
-        add(domain.name(), alter + " SET DEFAULT " + domain.defaultSql());
+      if (isLate(domain, domain.defaultSql())) {
+        add(domain, alter + " SET DEFAULT " + domain.defaultSql());
       }
-      checks(domain.checks(), true)
-          .forEach(check -> add(domain.name(), alter + " " + added(check)));
+      checks(domain, domain.checks(), true)
+          .forEach(check -> add(domain, alter + " " + added(check)));
     }
     tables.forEach(this::constraints);
     tables.forEach(table -> new TableStatements(table, catalog).lineage().forEach(this::add));
     permanent(catalog.sequences()).forEach(this::sequenceState);
     for (ViewDefinition view : permanent(catalog.views())) {
-      catalog
-          .triggersOf(view.id())
-          .forEach(trigger -> add(view.name(), RoutineText.of(trigger, catalog)));
+      catalog.triggersOf(view.id()).forEach(trigger -> add(view, RoutineText.of(trigger, catalog)));
     }
     for (TableDefinition table : tables) {
       catalog
           .triggersOf(table.id())
-          .forEach(trigger -> add(table.name(), RoutineText.of(trigger, catalog)));
+          .forEach(trigger -> add(table, RoutineText.of(trigger, catalog)));
       TableStatements statements = new TableStatements(table, catalog);
       catalog.triggersOf(table.id()).stream()
           .filter(trigger -> trigger.traits().disabled())
           .forEach(trigger ->
               add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
-      statements.tiering().forEach(statement -> add(table.name(), statement));
+      statements.tiering().forEach(statement -> add(table, statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(
             DumpStep.warning(
@@ -283,9 +318,9 @@ public final class DumpScript {
         statements.serial(column).forEach(this::add);
       } else if (column.identity() != IdentityKind.NONE) {
         add(statements.identity(column));
-      } else if (callsFunction(column.defaultSql())) {
+      } else if (isLate(table, column.defaultSql())) {
         add(
-            table.name(),
+            table,
             statements.alter(
                 "ALTER COLUMN "
                     + Identifiers.text(column.name())
@@ -293,11 +328,10 @@ public final class DumpScript {
                     + column.defaultSql()));
       }
     }
-    checks(table.checks(), true)
-        .forEach(check -> add(table.name(), statements.alter(added(check))));
+    checks(table, table.checks(), true)
+        .forEach(check -> add(table, statements.alter(added(check))));
     partitions(table)
-        .forEach(partition ->
-            partition.constraints().forEach(statement -> add(table.name(), statement)));
+        .forEach(partition -> partition.constraints().forEach(statement -> add(table, statement)));
     table.foreignKeys().stream()
         .sorted(Comparator.comparing(ForeignKeyDefinition::name))
         .forEach(key -> add(statements.alter("ADD " + text.foreignKey(table, key))));
@@ -336,8 +370,7 @@ public final class DumpScript {
     AccessText access = new AccessText(catalog);
     access.roles().forEach(this::add);
     catalog.servers().forEach(server -> steps.addAll(new ServerText(server).mappings()));
-    tables.forEach(
-        table -> access.rowSecurity(table).forEach(statement -> add(table.name(), statement)));
+    tables.forEach(table -> access.rowSecurity(table).forEach(statement -> add(table, statement)));
     access.owners().forEach(this::add);
     access.grants().forEach(this::add);
     use(Catalog.DEFAULT_SCHEMA);

@@ -16,7 +16,11 @@ import java.util.stream.Collectors;
 public final class RoutineText {
   private RoutineText() {}
 
-  static String of(FunctionDefinition function, Catalog catalog) {
+  /**
+   * A standard body is written as a string, unless the statement {@code replaces} such a
+   * definition.
+   */
+  static String of(FunctionDefinition function, Catalog catalog, boolean replaces) {
     if (function.traits().aggregate() instanceof AggregateDefinition aggregate) {
       return "CREATE AGGREGATE %s%s (SFUNC = %s, STYPE = %s%s%s)"
           .formatted(
@@ -36,15 +40,23 @@ public final class RoutineText {
       quote = "$body" + i + "$";
     }
     boolean procedure = function.traits().procedure();
-    return "CREATE %s %s%s%s LANGUAGE %s%s AS %s"
+    return "CREATE %s%s %s%s%s LANGUAGE %s%s %s"
         .formatted(
+            replaces ? "OR REPLACE " : "",
             procedure ? "PROCEDURE" : "FUNCTION",
             ObjectText.name(function.name()),
             parameters(function.parameters()),
             procedure ? "" : " RETURNS " + result(function),
             function.language().name().toLowerCase(Locale.ROOT),
             traits(function),
-            quote + function.body() + quote);
+            replaces && function.traits().standardBody()
+                ? standardBody(function)
+                : "AS " + quote + function.body() + quote);
+  }
+
+  /** The body of a function that is bound once. */
+  public static String standardBody(FunctionDefinition function) {
+    return "BEGIN ATOMIC " + function.body() + "; END";
   }
 
   /** The name of a function that an aggregate calls. */

@@ -3,7 +3,7 @@ package io.phenixdb.planner.graph;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -154,16 +154,19 @@ final class PatternExpressions extends SqlShuttle {
     if (expression == null) {
       return new Names(id.getParserPosition()).column(element.name, table, property.column());
     }
-    return requireNonNull(
-        StoredSql.expression(expression)
-            .accept(
-                new SqlShuttle() {
-                  @Override
-                  public SqlNode visit(SqlIdentifier column) {
-                    return new Names(id.getParserPosition())
-                        .name(element.name, column.names.getLast());
-                  }
-                }));
+    return StoredExpression.of(
+        table.id(),
+        expression,
+        tree ->
+            requireNonNull(
+                tree.accept(
+                    new SqlShuttle() {
+                      @Override
+                      public SqlNode visit(SqlIdentifier column) {
+                        return new Names(id.getParserPosition())
+                            .name(element.name, column.names.getLast());
+                      }
+                    })));
   }
 
   /** The type of a property in a table that has it; 42703 when none with fitting labels does. */

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.policy;
 
 import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowPolicy.Command;
@@ -77,7 +77,7 @@ public final class RowConditions {
     for (RowPolicy policy : policies) {
       if (policy.concerns(roles, command)) {
         String text = condition.apply(policy);
-        SqlNode node = text == null ? literal(true) : StoredSql.expression(text);
+        SqlNode node = text == null ? literal(true) : StoredExpression.of(policy.tableId(), text);
         (policy.permissive() ? permissive : all).add(node);
       }
     }

@@ -4,9 +4,10 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.policy.RowConditions;
+import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
 import java.util.List;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
@@ -38,6 +39,18 @@ public interface QueryPlanning {
    */
   Expression storedExpression(SqlNode expression, TableDefinition table);
 
+  /** Whether two expressions over a table, as this session reads them, compute the same. */
+  default boolean areEquivalent(String first, String second, TableDefinition table) {
+    String alias = table.name().name();
+    try {
+      return first.equals(second)
+          || expression(StoredSql.expression(first), table, alias)
+              .equals(expression(StoredSql.expression(second), table, alias));
+    } catch (DatabaseException invalid) {
+      return false;
+    }
+  }
+
   /** The type of an expression over the columns of a table, with its collation. */
   DataType typeOf(SqlNode expression, TableDefinition table);
 
@@ -47,8 +60,8 @@ public interface QueryPlanning {
   /** The storage type that a type in SQL text stands for. */
   DataType type(SqlDataTypeSpec type);
 
-  /** Validates a query and tells where it uses the labels of an enumeration. */
-  LabelUses labelUses(SqlNode query, EnumType enumeration);
+  /** A text that is equal for queries that are bound to the same operators and types. */
+  String digest(SqlNode query);
 
   /** Validates a query, which stays as it is, and tells what its names mean. */
   ResolvedNames resolvedNames(SqlNode query);

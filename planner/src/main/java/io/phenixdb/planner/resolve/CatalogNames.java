@@ -9,6 +9,8 @@ import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -197,7 +199,11 @@ public final class CatalogNames {
   /** The object that a lookup of the catalog finds under a name, or null. */
   public <T> @Nullable T find(SqlIdentifier name, Function<QualifiedName, @Nullable T> lookup) {
     String explicit = explicitSchema(name, schema);
-    return context.find(name.isSimple() ? name.names : List.of(explicit, last(name)), lookup);
+    T found = context.find(name.isSimple() ? name.names : List.of(explicit, last(name)), lookup);
+    if (found instanceof SchemaMember || found instanceof Collation) {
+      context.note(names -> names.objects.put(name, found));
+    }
+    return found;
   }
 
   /** The ordinal of a column; 42703 where there is none. */
@@ -263,6 +269,9 @@ public final class CatalogNames {
   /** The collation of a name; 42704 when there is none. */
   public Collation collation(SqlIdentifier name) {
     Collation own = find(name, context.catalog().collations()::get);
+    if (own == null && name.isSimple()) {
+      context.note(names -> names.use(Reference.toBuiltIn(name.getSimple())));
+    }
     Collation found = own == null ? BuiltInCollations.find(last(name)) : own;
     if (found == null) {
       throw StatementErrors.at(

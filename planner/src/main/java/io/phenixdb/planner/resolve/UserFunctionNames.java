@@ -3,9 +3,11 @@ package io.phenixdb.planner.resolve;
 import io.phenixdb.planner.DefinitionScope;
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.function.BuiltInNames;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlCall;
@@ -38,6 +40,9 @@ public final class UserFunctionNames {
     }
     SqlIdentifier name = function.getSqlIdentifier();
     List<String> names = name == null ? List.of(nameOf(function)) : name.names;
+    if (context.resolution().binding() instanceof Binding binding) {
+      return bound(names, binding, context);
+    }
     List<FunctionDefinition> found = named(names, context);
     DefinitionScope definition = context.definition();
     if (names.size() > 1 || definition == null || found.isEmpty()) {
@@ -47,6 +52,20 @@ public final class UserFunctionNames {
         definition.isNewerThan(found.getFirst())
             && definition.schemas().contains(found.getFirst().name().schema());
     return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
+
+  /** A bound text sees only the overloads that it has called from the start. */
+  private static List<FunctionDefinition> bound(
+      List<String> names, Binding binding, PlanningContext context) {
+    String schema =
+        names.size() == 1
+            ? Catalog.DEFAULT_SCHEMA
+            : context.schemaNamed(names.get(names.size() - 2));
+    return names.size() == 1 && BuiltInNames.contains(names.getFirst())
+        ? List.of()
+        : context.catalog().overloads(new QualifiedName(schema, names.getLast())).stream()
+            .filter(each -> binding.uses(Reference.to(each.id())))
+            .toList();
   }
 
   /** The grammar has keywords, in upper case, for these aggregates that are not built in. */

@@ -8,15 +8,18 @@ import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.builtin.InterpretedFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
-import io.phenixdb.planner.resolve.NameQualifier;
+import io.phenixdb.planner.query.ResolvedNames;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +29,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +71,15 @@ public final class InterpretedCalls {
         || options.restricted()
         || !options.settings().isEmpty()
         || FunctionDefinition.VOID.equals(function.result())
-        || function.parameters().stream().anyMatch(each -> each.mode() != null)
-        || Body.split(function.body()).size() != 1) {
+        || function.parameters().stream().anyMatch(each -> each.mode() != null)) {
       return false;
     }
-    SqlNode body = StoredSql.statement(function.body());
-    return body.isA(SqlKind.QUERY);
+    return isOneQuery(function.body());
+  }
+
+  /** Whether a body in SQL is a single query. */
+  public static boolean isOneQuery(String body) {
+    return Body.split(body).size() == 1 && StoredSql.statement(body).isA(SqlKind.QUERY);
   }
 
   /** The function that a call means among those of its name; see {@link Overloads#choose}. */
@@ -81,6 +88,16 @@ public final class InterpretedCalls {
       SqlCall call,
       Function<SqlNode, @Nullable DataType> typeOf) {
     FunctionDefinition chosen = Overloads.choose(candidates, call, typeOf, types);
+    context.note(names -> {
+      names.use(Reference.to(chosen.id()));
+      names.calls.put(
+          call.getOperator(),
+          new ResolvedNames.Overload(
+              chosen,
+              call.getOperator() instanceof SqlUnresolvedFunction
+                  ? Overloads.casts(chosen, call, typeOf, types)
+                  : Map.of()));
+    });
     return Polymorphism.isOf(chosen) ? Polymorphism.instance(chosen, call, typeOf) : chosen;
   }
 
@@ -173,9 +190,9 @@ public final class InterpretedCalls {
 
   /** The arguments of a call, in the order and the types of the function's inputs. */
   public List<SqlNode> arguments(FunctionDefinition function, SqlCall call) {
-    NameQualifier names = new NameQualifier(context.inside(function));
+
     List<SqlNode> given =
-        Overloads.arguments(function, call, sql -> names.qualify(StoredSql.expression(sql)));
+        Overloads.arguments(function, call, sql -> StoredExpression.defaultOf(function, sql));
     return IntStream.range(0, given.size())
         .mapToObj(i -> Trees.cast(given.get(i), types.scalar(function.inputs().get(i).type())))
         .toList();

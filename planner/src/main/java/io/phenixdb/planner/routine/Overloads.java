@@ -11,6 +11,7 @@ import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -105,6 +106,32 @@ public final class Overloads {
       }
     }
     return arguments;
+  }
+
+  /**
+   * The casts after which no other overload could fit a call better, by the positions of its
+   * arguments.
+   */
+  static Map<Integer, DataType> casts(
+      FunctionDefinition function,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf,
+      RoutineTypes types) {
+    int[] positions = requireNonNull(positions(function, call));
+    Map<Integer, DataType> casts = new TreeMap<>();
+    for (int i = 0; i < positions.length; i++) {
+      Parameter parameter = function.inputs().get(positions[i]);
+      if (parameter.mode() != FunctionDefinition.Mode.VARIADIC
+          && !Polymorphism.is(parameter.type())) {
+        DataType wanted = types.scalar(parameter.type());
+        // A cast to another extended type may keep the type of its operand.
+        if ((wanted.kind() != TypeKind.EXTENDED || wanted.isNumeric())
+            && cost(typeOf.apply(value(call.operand(i))), wanted) > 0) {
+          casts.put(i, wanted);
+        }
+      }
+    }
+    return casts;
   }
 
   private static SqlNode value(SqlNode operand) {

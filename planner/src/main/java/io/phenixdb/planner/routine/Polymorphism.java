@@ -1,7 +1,7 @@
 package io.phenixdb.planner.routine;
 
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.type.WiderTypes;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -80,7 +80,8 @@ public final class Polymorphism {
   static FunctionDefinition instance(
       FunctionDefinition function, SqlCall call, Function<SqlNode, @Nullable DataType> typeOf) {
     Map<Boolean, DataType> elements = new HashMap<>();
-    List<SqlNode> arguments = Overloads.arguments(function, call, StoredSql::expression);
+    List<SqlNode> arguments =
+        Overloads.arguments(function, call, sql -> StoredExpression.defaultOf(function, sql));
     for (int i = 0; i < arguments.size(); i++) {
       String declared = function.inputs().get(i).type();
       DataType given = is(declared) ? typeOf.apply(arguments.get(i)) : null;

@@ -71,8 +71,8 @@ public final class RowVariables extends SqlShuttle {
                 type,
                 name.isStar(),
                 type.fields().stream()
-                    .<SqlNode>map(field ->
-                        new SqlIdentifier(List.of(first, field.name()), name.getParserPosition()))
+                    .<SqlNode>map(
+                        field -> new SqlIdentifier(List.of(first, field.name()), SqlParserPos.ZERO))
                     .toList());
           }
         };

@@ -22,7 +22,7 @@ public final class StoredSql {
 
   /** Expressions separated by commas, such as the keys of an index. */
   public static List<SqlNode> expressions(String sql) {
-    return ((SqlCall) expression("ROW(" + sql + ")")).getOperandList();
+    return ((SqlCall) expression("ARRAY[" + sql + "]")).getOperandList();
   }
 
   /** The query of a view. */

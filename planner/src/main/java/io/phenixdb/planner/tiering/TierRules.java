@@ -19,7 +19,6 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.HiddenColumns;
-import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -30,12 +29,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
  * The rules of one table as queries and expressions over it: policies, and the steps of TIERING.
@@ -133,24 +129,12 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
     return new TierAge(policy.afterMonths(), policy.afterMicros());
   }
 
-  /** The policy's own condition. */
   private SqlNode chosen(TierPolicy policy) {
-    String condition = policy.condition();
-    if (condition == null) {
-      return truth(true);
-    }
-    SqlNode qualified =
-        StoredSql.expression(condition)
-            .accept(
-                new SqlShuttle() {
-                  @Override
-                  public SqlNode visit(SqlIdentifier id) {
-                    boolean own = id.isSimple() && table.columnOrdinal(id.getSimple()) >= 0;
-                    return own
-                        ? new SqlIdentifier(List.of(alias, id.getSimple()), id.getParserPosition())
-                        : id;
-                  }
-                });
-    return Objects.requireNonNull(qualified);
+    return policy.condition() == null ? truth(true) : name(alias, column(policy));
+  }
+
+  /** The name under which a query reads the condition of a policy, bound as it was defined. */
+  public static String column(TierPolicy policy) {
+    return "$?" + policy.name();
   }
 }

@@ -8,6 +8,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.resolve.TableNameShuttle;
 import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -30,12 +31,10 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The query of a continuous aggregate, taken apart: each of its rows follows from the rows that one
@@ -169,34 +168,12 @@ public final class AggregateQuery {
 
   /** The query itself, then all calls in it. */
   public List<SqlCall> calls() {
-    return within(select, SqlCall.class);
+    return Calls.within(select, SqlCall.class);
   }
 
   /** The names of columns in an expression. */
   static List<SqlIdentifier> columnsIn(SqlNode expression) {
-    return within(expression, SqlIdentifier.class);
-  }
-
-  private static <T extends SqlNode> List<T> within(SqlNode root, Class<T> type) {
-    List<T> found = new ArrayList<>();
-    if (type.isInstance(root)) {
-      found.add(type.cast(root));
-    }
-    List<? extends @Nullable SqlNode> children =
-        switch (root) {
-          // The name of an argument is no column.
-          case SqlCall call when call.getKind() == SqlKind.ARGUMENT_ASSIGNMENT ->
-              call.getOperandList().subList(0, 1);
-          case SqlCall call -> call.getOperandList();
-          case SqlNodeList list -> list;
-          default -> List.of();
-        };
-    for (SqlNode child : children) {
-      if (child != null) {
-        found.addAll(within(child, type));
-      }
-    }
-    return found;
+    return Calls.within(expression, SqlIdentifier.class);
   }
 
   SqlSelect select() {

@@ -42,7 +42,7 @@ final class GraphTableRewriterTest {
             + " FROM main.person AS b"
             + " INNER JOIN main.knows AS e ON e.b = b.id"
             + " INNER JOIN main.person AS a ON a.id = e.a"
-            + " WHERE e.since < DATE '2020-01-01' AND b.age + 1 > 30",
+            + " WHERE e.since < DATE '2020-01-01' AND (b.age + 1) > 30",
         block(
             "(a IS person)-[e IS knows WHERE e.since < DATE '2020-01-01']->(b IS person)"
                 + " WHERE b.next_age > 30 COLUMNS (a.name, b.name AS friend)"));

@@ -42,6 +42,7 @@ public final class CreateFunction extends Statement {
    * @param columns of RETURNS TABLE
    * @param rows whether it returns rows
    * @param procedural whether it is written in PL/pgSQL
+   * @param standardBody whether the body follows RETURN or BEGIN ATOMIC
    */
   public record Clauses(
       List<String> name,
@@ -53,6 +54,7 @@ public final class CreateFunction extends Statement {
       boolean procedure,
       boolean procedural,
       String body,
+      boolean standardBody,
       Traits traits) {
     public Clauses {
       name = List.copyOf(name);

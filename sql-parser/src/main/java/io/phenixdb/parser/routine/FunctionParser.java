@@ -51,6 +51,7 @@ final class FunctionParser {
   private final Map<String, Optional<String>> settings = new LinkedHashMap<>();
   private @Nullable String result;
   private boolean rows;
+  private boolean standardBody;
   private boolean ofTriggers;
   private @Nullable String volatility;
   private @Nullable Boolean strict;
@@ -95,6 +96,7 @@ final class FunctionParser {
         procedure,
         isProcedural(language, place),
         body,
+        standardBody,
         traits());
   }
 
@@ -174,9 +176,12 @@ final class FunctionParser {
         throw reader.unexpected("the body as a text, between $$ and $$");
       }
     } else if (reader.take("RETURN")) {
+      standardBody = true;
       body = "SELECT " + reader.until(";");
     } else if (reader.take("BEGIN", "ATOMIC")) {
+      standardBody = true;
       body = reader.until("end");
+      body = body.endsWith(";") ? body.substring(0, body.length() - 1) : body;
       reader.expect("END");
     } else {
       trait();

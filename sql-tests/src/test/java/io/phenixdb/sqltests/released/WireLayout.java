@@ -76,7 +76,7 @@ final class WireLayout {
     Map<String, ?> functions = field(fragments, "FUNCTIONS");
     entries.put("tags functions", functions.keySet().stream().sorted().toList());
     classes(
-            "storage.proxy.StorageProtocol$Change",
+            "storage.catalog.ChangeRecord",
             "executor.forwarding.Request",
             "executor.forwarding.Reply")
         .forEach(this::describeJson);

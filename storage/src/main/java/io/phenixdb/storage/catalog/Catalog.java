@@ -284,4 +284,27 @@ public interface Catalog {
   default boolean hasTypes() {
     return !types().isEmpty();
   }
+
+  /** What a stored text of an object means; null if it has not been bound. */
+  @Nullable Binding binding(long ownerId, String sql);
+
+  /**
+   * What all stored texts use. A query must not ask for it, or every definition would discard its
+   * plan.
+   */
+  DependencyGraph dependencies();
+
+  /** The tier policies of a table. */
+  default List<TierPolicy> tierPoliciesOf(long tableId) {
+    return tierPolicies().stream().filter(policy -> policy.tableId() == tableId).toList();
+  }
+
+  /** The aggregates that have a function as a step. */
+  List<FunctionDefinition> aggregatesCalling(long functionId);
+
+  /** The tables with an identity or SERIAL column that a sequence feeds. */
+  List<TableDefinition> tablesDrawingFrom(long sequenceId);
+
+  /** The typed tables of a composite type. */
+  List<TableDefinition> tablesOfType(long typeId);
 }

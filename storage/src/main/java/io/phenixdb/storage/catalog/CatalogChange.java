@@ -7,6 +7,7 @@ import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.access.RowSecurity;
 import io.phenixdb.storage.access.TokenDefinition;
 import io.phenixdb.storage.protocol.WireName;
+import java.util.List;
 
 /**
  * One change of the catalog, with every id and name resolved: what DDL commits through the log.
@@ -182,4 +183,14 @@ public sealed interface CatalogChange {
   /** Changes a setting of the balancer. */
   @WireName("SetShardSetting")
   record SetShardSetting(ShardSetting setting, int value) implements CatalogChange {}
+
+  /**
+   * Records what stored texts mean. A binding of a text that its owner does not have is ignored.
+   */
+  @WireName("Bind")
+  record Bind(List<Binding> bindings) implements CatalogChange {
+    public Bind {
+      bindings = List.copyOf(bindings);
+    }
+  }
 }

@@ -45,7 +45,8 @@ public record CatalogContents(
     List<TokenDefinition> tokens,
     @Nullable Sharding sharding,
     List<SecuredObject> restricted,
-    boolean allOwners) {
+    boolean allOwners,
+    List<Binding> bindings) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -69,6 +70,7 @@ public record CatalogContents(
     collations = List.copyOf(collations);
     servers = List.copyOf(servers);
     tokens = List.copyOf(tokens);
+    bindings = List.copyOf(bindings);
     restricted = List.copyOf(restricted);
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A catalog under change: it starts with the persistent maps of a version. Confined to one thread.
@@ -40,7 +41,7 @@ final class CatalogEditor {
       new ObjectIndex<>(
           TextIndexDefinition::id, TextIndexDefinition::name, each -> Link.toTable(each.tableId()));
   ObjectIndex<Overload, FunctionDefinition> functions =
-      new ObjectIndex<>(FunctionDefinition::id, Overload::of, _ -> Set.of());
+      new ObjectIndex<>(FunctionDefinition::id, Overload::of, Link::of);
   ObjectIndex<Long, TriggerDefinition> triggers =
       new ObjectIndex<>(TriggerDefinition::id, TriggerDefinition::id, Link::of);
   StoredTables stored = StoredTables.NONE;
@@ -61,9 +62,13 @@ final class CatalogEditor {
   /** The comments whose objects the changes may have dropped. */
   final Set<Comment.Key> commentsToCheck = new HashSet<>();
 
+  final List<CatalogChange> applied = new ArrayList<>();
+  private @Nullable CatalogVersion base;
+
   CatalogEditor() {}
 
   CatalogEditor(CatalogVersion base) {
+    this.base = base;
     schemas = base.schemas;
     tables = base.tables;
     views = base.views;
@@ -89,6 +94,7 @@ final class CatalogEditor {
   void apply(CatalogChange change) {
     touched.clear();
     make(change);
+    applied.add(change);
     ForeignObjects.requireMappedRoles(this);
     for (long id : touched) {
       Comment.of(comments, id).forEach(comment -> commentsToCheck.add(comment.key()));
@@ -131,6 +137,13 @@ final class CatalogEditor {
     commentsToCheck.add(comment.key());
   }
 
+  /** The dependency graph of the edited catalog. */
+  DependencyGraph dependenciesIn(Catalog edited) {
+    return base == null
+        ? DependencyGraph.of(applied, edited)
+        : base.dependencies().after(applied, base, edited);
+  }
+
   private void make(CatalogChange change) {
     switch (change) {
       case CatalogChange.CreateSchema create -> {
@@ -139,6 +152,7 @@ final class CatalogEditor {
         }
         schemas = schemas.with(create.name(), create.name());
       }
+      case CatalogChange.Bind _ -> {} // See dependenciesIn.
       case CatalogChange.DropSchema drop -> dropSchema(drop.name());
       case CatalogChange.CreateTable create -> {
         requireFreeRelation(create.table().name());

@@ -42,6 +42,7 @@ public final class CatalogVersion implements Catalog {
   final AccessControl access;
   final RowPolicies rowPolicies;
   final Sharding sharding;
+  private final DependencyGraph dependencies;
 
   /** A direct-mapped cache of {@link #stored}. Races are harmless: tables are immutable. */
   private final @Nullable TableDefinition[] recentTables = new TableDefinition[64];
@@ -82,6 +83,7 @@ public final class CatalogVersion implements Catalog {
       }
     }
     this.comments = kept;
+    this.dependencies = from.dependenciesIn(this);
   }
 
   /** The catalog of a new database: the default schema alone. */
@@ -115,6 +117,7 @@ public final class CatalogVersion implements Catalog {
     contents.comments().forEach(editor::put);
     editor.tierPolicies.addAll(contents.tierPolicies());
     editor.tiers.addAll(contents.tiers());
+    editor.applied.add(new CatalogChange.Bind(contents.bindings()));
     editor.servers.addAll(contents.servers());
     contents
         .collations()
@@ -162,7 +165,8 @@ public final class CatalogVersion implements Catalog {
         access.restricted().stream()
             .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
             .toList(),
-        true);
+        true,
+        dependencies.all());
   }
 
   /**
@@ -611,5 +615,30 @@ public final class CatalogVersion implements Catalog {
   @Override
   public List<TriggerDefinition> triggersCalling(long functionId) {
     return triggers.linked(Link.Kind.FUNCTION, functionId);
+  }
+
+  @Override
+  public @Nullable Binding binding(long ownerId, String sql) {
+    return dependencies.binding(ownerId, sql);
+  }
+
+  @Override
+  public DependencyGraph dependencies() {
+    return dependencies;
+  }
+
+  @Override
+  public List<FunctionDefinition> aggregatesCalling(long functionId) {
+    return functions.linked(Link.Kind.FUNCTION, functionId);
+  }
+
+  @Override
+  public List<TableDefinition> tablesDrawingFrom(long sequenceId) {
+    return tables.linked(Link.Kind.SEQUENCE, sequenceId);
+  }
+
+  @Override
+  public List<TableDefinition> tablesOfType(long typeId) {
+    return tables.linked(Link.Kind.ROW_TYPE, typeId);
   }
 }

@@ -31,7 +31,8 @@ public record FunctionDefinition(
     String body,
     boolean strict,
     @Nullable String comment,
-    @Nullable Options options) {
+    @Nullable Options options)
+    implements SchemaMember {
   /** The result of a function that returns nothing, and of a procedure. */
   public static final String VOID = "void";
 
@@ -100,6 +101,8 @@ public record FunctionDefinition(
    * @param settings the values that settings have while it runs
    * @param restricted whether EXECUTE was revoked from PUBLIC
    * @param aggregate null unless it is an aggregate, which has no body
+   * @param standardBody whether the body is one query after RETURN or BEGIN ATOMIC, which is bound
+   *     once
    */
   public record Options(
       boolean procedure,
@@ -107,9 +110,11 @@ public record FunctionDefinition(
       boolean definer,
       Map<String, String> settings,
       boolean restricted,
-      @Nullable AggregateDefinition aggregate) {
+      @Nullable AggregateDefinition aggregate,
+      boolean standardBody) {
     /** Those of a function that declares none. */
-    public static final Options DEFAULT = new Options(false, null, false, Map.of(), false, null);
+    public static final Options DEFAULT =
+        new Options(false, null, false, Map.of(), false, null, false);
 
     public Options {
       settings = Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -117,7 +122,7 @@ public record FunctionDefinition(
 
     /** The same with EXECUTE revoked from PUBLIC, or granted to it. */
     public Options restricted(boolean wanted) {
-      return new Options(procedure, volatility, definer, settings, wanted, aggregate);
+      return new Options(procedure, volatility, definer, settings, wanted, aggregate, standardBody);
     }
 
     private Options withTypes(UnaryOperator<String> type) {
@@ -129,7 +134,8 @@ public record FunctionDefinition(
               definer,
               settings,
               restricted,
-              aggregate.withStateType(type.apply(aggregate.stateType())));
+              aggregate.withStateType(type.apply(aggregate.stateType())),
+              false);
     }
   }
 

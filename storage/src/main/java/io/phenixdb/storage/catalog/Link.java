@@ -21,6 +21,9 @@ record Link(Kind kind, long target) {
     PARENT,
     TYPE,
     FUNCTION,
+    SEQUENCE,
+    /** To the type of a typed table. */
+    ROW_TYPE,
     SERVER,
     HISTORY_TABLE,
     STALE_TABLE,
@@ -49,6 +52,7 @@ record Link(Kind kind, long target) {
     }
     for (ColumnDefinition column : table.columns()) {
       addTypes(links, column.type(), column.domainId());
+      add(links, Kind.SEQUENCE, column.sequenceId());
       mark(links, Kind.HAS_GENERATED_COLUMN, column.generationSql() != null);
     }
     for (KeyDefinition key : table.keys()) {
@@ -57,6 +61,7 @@ record Link(Kind kind, long target) {
     }
     mark(links, Kind.HAS_LINGUISTIC_COLUMN, table.hasLinguisticColumns());
     Lineage.of(table).parentIds().forEach(id -> add(links, Kind.PARENT, id));
+    add(links, Kind.ROW_TYPE, Lineage.of(table).typeId());
     if (table.foreign() != null) {
       add(links, Kind.SERVER, table.foreign().serverId());
     }
@@ -75,6 +80,14 @@ record Link(Kind kind, long target) {
     Set<Link> links = new HashSet<>();
     addTypes(links, type.type(), type.baseId());
     links.remove(new Link(Kind.TYPE, type.id()));
+    return links;
+  }
+
+  static Set<Link> of(FunctionDefinition function) {
+    Set<Link> links = new HashSet<>();
+    if (function.traits().aggregate() instanceof AggregateDefinition aggregate) {
+      aggregate.steps().forEach(step -> add(links, Kind.FUNCTION, step.functionId()));
+    }
     return links;
   }
 

@@ -14,7 +14,8 @@ public record PropertyGraphDefinition(
     QualifiedName name,
     List<VertexTable> vertexTables,
     List<EdgeTable> edgeTables,
-    String sql) {
+    String sql)
+    implements SchemaMember {
   public PropertyGraphDefinition {
     vertexTables = List.copyOf(vertexTables);
     edgeTables = List.copyOf(edgeTables);

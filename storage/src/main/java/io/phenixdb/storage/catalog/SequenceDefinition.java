@@ -16,7 +16,8 @@ public record SequenceDefinition(
     long minValue,
     long maxValue,
     boolean cycle,
-    long ownerTableId) {
+    long ownerTableId)
+    implements SchemaMember {
   /** The same under another name. */
   public SequenceDefinition named(QualifiedName other) {
     return new SequenceDefinition(

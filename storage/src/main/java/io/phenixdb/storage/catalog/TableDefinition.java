@@ -3,6 +3,7 @@ package io.phenixdb.storage.catalog;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,8 @@ public record TableDefinition(
     @Nullable ContinuousAggregate continuous,
     @Nullable Partitioning partitioning,
     @Nullable Lineage lineage,
-    @Nullable ForeignTable foreign) {
+    @Nullable ForeignTable foreign)
+    implements SchemaMember {
   public TableDefinition {
     foreign = foreign == null ? null : foreign.retaining(columns);
     lineage = Lineage.NONE.equals(lineage) ? null : lineage;
@@ -269,5 +271,10 @@ public record TableDefinition(
         Objects.requireNonNull(partitioning).with(others),
         lineage,
         foreign);
+  }
+
+  /** Its foreign keys that refer to a table. */
+  public Stream<ForeignKeyDefinition> foreignKeysTo(long tableId) {
+    return foreignKeys.stream().filter(key -> key.referencedTableId() == tableId);
   }
 }

@@ -26,7 +26,8 @@ public record TypeDefinition(
     @Nullable String defaultSql,
     List<CheckDefinition> checks,
     @Nullable String comment,
-    long baseId) {
+    long baseId)
+    implements SchemaMember {
 
   /** What the conditions of a domain call its value. */
   public static final String VALUE = "value";

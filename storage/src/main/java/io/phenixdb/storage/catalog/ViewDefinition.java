@@ -19,7 +19,8 @@ public record ViewDefinition(
     List<String> columnNames,
     boolean invoker,
     @Nullable CheckOption check,
-    boolean barrier) {
+    boolean barrier)
+    implements SchemaMember {
   public ViewDefinition {
     columnNames = List.copyOf(columnNames);
   }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ChangeRecord;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.codec.ByteReader;
@@ -102,7 +103,7 @@ public final class EffectsCodec {
         if (PartitionDelta.of(change, before) instanceof PartitionDelta delta) {
           json.put(PartitionDelta.MEMBER, RecordJson.toJson(delta));
         } else {
-          json.put("change", RecordJson.toJson(new Change(change)).get("change"));
+          json.putAll(RecordJson.toJson(ChangeRecord.of(change)));
         }
         out.putString(JsonText.write(json));
       }
@@ -181,9 +182,6 @@ public final class EffectsCodec {
       return content;
     }
   }
-
-  /** Wraps the interface, so that its records are written with their kind. */
-  private record Change(CatalogChange change) {}
 
   /** The record of a sequence's ceiling. */
   public static LogRecord encodeSequence(SequenceAdvance advance, long catalogVersion) {
@@ -344,7 +342,7 @@ public final class EffectsCodec {
                   ? RecordJson.fromJson(
                           item.get(PartitionDelta.MEMBER), PartitionDelta.class, SOURCE)
                       .expand(before, in)
-                  : RecordJson.fromJson(json, Change.class, "a log record of the catalog").change();
+                  : RecordJson.fromJson(json, ChangeRecord.class, SOURCE).content();
           catalog = apply(change, in);
           changes.add(change);
         }

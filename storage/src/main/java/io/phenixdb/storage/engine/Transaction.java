@@ -372,13 +372,6 @@ public interface Transaction extends AutoCloseable {
     }
   }
 
-  /**
-   * Keeps others from changing or dropping a catalog object that a new definition reads. Raises
-   * 40001 if they have done so since the snapshot.
-   */
-  @MethodId(1002)
-  void dependOn(long objectId);
-
   /** Removes every visible row. */
   @MethodId(1568984314)
   void truncate(TableDefinition table);

@@ -2,6 +2,7 @@ package io.phenixdb.storage.proxy;
 
 import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ChangeRecord;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
@@ -92,8 +93,6 @@ public final class StorageProtocol {
     return new Protocol(new Codecs(surrogates()), references);
   }
 
-  private record Change(CatalogChange change) {}
-
   private record Counts(Map<Tier, long[]> perTier, RemoteUse remote) {
     ScanStatistics statistics() {
       ScanStatistics statistics = new ScanStatistics();
@@ -116,9 +115,10 @@ public final class StorageProtocol {
         new Surrogate<>(
             CatalogChange.class,
             String.class,
-            change -> JsonText.write(RecordJson.toJson(new Change(change))),
+            change -> JsonText.write(RecordJson.toJson(ChangeRecord.of(change))),
             text ->
-                RecordJson.fromJson(JsonText.read(text, CHANGE), Change.class, CHANGE).change()),
+                RecordJson.fromJson(JsonText.read(text, CHANGE), ChangeRecord.class, CHANGE)
+                    .content()),
         new Surrogate<>(
             ScanStatistics.class,
             Counts.class,

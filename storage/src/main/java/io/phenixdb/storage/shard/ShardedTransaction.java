@@ -308,11 +308,6 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
-  public void dependOn(long objectId) {
-    branches.home().dependOn(objectId);
-  }
-
-  @Override
   public void enforceForeignKeys(boolean enforced) {
     Settings old = branches.settings();
     branches.configure(new Settings(old.sessionId(), enforced, old.modes(), old.durability()));

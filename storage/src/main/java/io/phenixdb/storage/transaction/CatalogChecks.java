@@ -29,6 +29,7 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.CreateGraph create ->
           system.factory().create(create.graph(), after).close();
       case CatalogChange.CreateSchema ignored -> {}
+      case CatalogChange.Bind _ -> {}
       case CatalogChange.DropSchema ignored -> {}
       case CatalogChange.CreateTable create -> checkKeyColumns(create.table());
       case CatalogChange.DropTable ignored -> {}

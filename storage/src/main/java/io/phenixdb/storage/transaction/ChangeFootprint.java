@@ -3,14 +3,18 @@ package io.phenixdb.storage.transaction;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.DependencyGraph;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -40,6 +44,10 @@ final class ChangeFootprint {
     this.before = before;
     this.after = after;
     add(change);
+    if (DependencyGraph.replacedBy(change, before) instanceof SchemaMember old
+        && SchemaMember.of(after, old.id()) == null) {
+      write(old.id());
+    }
   }
 
   /** The same where new constraints are validated at the snapshot of the statement. */
@@ -72,6 +80,7 @@ final class ChangeFootprint {
         use(drop.tableId(), LockMode.ACCESS_EXCLUSIVE, false);
       }
       case CatalogChange.CreateView create -> put(create.view().id(), create.view().name());
+      case CatalogChange.Bind bind -> bind.bindings().forEach(this::bind);
       case CatalogChange.DropView drop -> write(drop.viewId());
       case CatalogChange.CreateIndex create -> {
         IndexDefinition index = create.index();
@@ -141,6 +150,18 @@ final class ChangeFootprint {
       case CatalogChange.SetShardMap _,
           CatalogChange.SetDistribution _,
           CatalogChange.SetShardSetting _ -> {}
+    }
+  }
+
+  /** What a definition uses cannot be dropped or changed until the definition is committed. */
+  private void bind(Binding binding) {
+    read(binding.ownerId());
+    for (Reference reference : binding.references()) {
+      if (reference.objectId() < 0) {
+        readName("collation", reference.name());
+      } else {
+        read(reference.objectId());
+      }
     }
   }
 

@@ -589,12 +589,6 @@ final class EngineTransaction implements Transaction {
   }
 
   @Override
-  public void dependOn(long objectId) {
-    checkWritable();
-    schemaLocks.lockObject(Claim.ofObject(objectId), LockStrength.SHARED);
-  }
-
-  @Override
   public void truncate(TableDefinition table) {
     checkWritable();
     changes.truncate(table);

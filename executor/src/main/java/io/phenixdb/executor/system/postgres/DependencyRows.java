@@ -1,19 +1,14 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.postgres.ObjectNaming;
-import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Rows about what needs what, from which dumps find their order: sequences, tables, views. */
 final class DependencyRows {
@@ -63,7 +58,7 @@ final class DependencyRows {
 
   void dependencies(CatalogRows rows) {
     new DumpRules(objects, schemas).dependencies(rows);
-    rowTypes(rows);
+    new DefinitionDependencies(objects, schemas, rows).addAll();
     for (PostgresType type : PostgresType.values()) {
       if (TypeRows.isOfExtension(type)) {
         ofPgvector(rows, type.oid());
@@ -72,7 +67,7 @@ final class DependencyRows {
     }
     for (Relation relation : objects.relations()) {
       if (isView(relation)) {
-        view(rows, relation);
+        dependency(rows, "pg_rewrite", ObjectIds.ruleOf(relation.oid()), relation.oid(), INTERNAL);
       }
       TableDefinition table = relation.table();
       if (table != null) {
@@ -95,43 +90,41 @@ final class DependencyRows {
     }
   }
 
-  /** The relations that a view reads, through its rule. */
-  private void view(CatalogRows rows, Relation view) {
-    long rule = ObjectIds.ruleOf(view.oid());
-    dependency(rows, "pg_rewrite", rule, view.oid(), INTERNAL);
-    for (QualifiedName name : PostgresText.relations(Objects.requireNonNull(view.sql()))) {
-      Relation read = objects.relation(name);
-      if (read != null && read.secured() != null) {
-        dependency(rows, "pg_rewrite", rule, read.oid(), NORMAL);
-      }
+  /** The sequences that a default draws from, and which of them belong to its column. */
+  private void defaultValue(CatalogRows rows, Relation table, Attribute attribute) {
+    Catalog catalog = objects.catalog();
+    TableDefinition stored = Objects.requireNonNull(table.table());
+    int ordinal = stored.columnOrdinal(attribute.name());
+    if (ordinal < 0 || attribute.expression() == null) {
+      return;
     }
-  }
-
-  /** The sequences that a default mentions. */
-  private void defaultValue(CatalogRows rows, Relation table, Attribute column) {
-    String expression = column.expression();
-    if (expression != null) {
-      Mentioned mentioned = new Mentioned(new SessionNaming(objects, schemas));
-      PostgresText.expression(expression, mentioned);
-      for (Relation sequence : mentioned.found) {
-        long oid = RelationRows.defaultOid(table, column);
-        dependency(rows, "pg_attrdef", oid, sequence.oid(), NORMAL);
-        SequenceDefinition owned = objects.catalog().sequence(sequence.name());
-        if (owned != null && ObjectIds.of(owned.ownerTableId()) == table.oid()) {
-          rows.add(
-              "classid",
-              RelationRows.tableOid("pg_class"),
-              "objid",
-              sequence.oid(),
-              "refclassid",
-              RelationRows.tableOid("pg_class"),
-              "refobjid",
-              table.oid(),
-              "refobjsubid",
-              column.number(),
-              "deptype",
-              AUTOMATIC);
-        }
+    ColumnDefinition column = stored.columns().get(ordinal);
+    if (column.sequenceId() != 0) {
+      dependency(
+          rows,
+          "pg_attrdef",
+          RelationRows.defaultOid(table, attribute),
+          ObjectIds.of(column.sequenceId()),
+          NORMAL);
+    }
+    for (SequenceDefinition owned : catalog.sequencesOf(stored.id())) {
+      if (owned.id() == column.sequenceId()
+          || (column.defaultSql() instanceof String sql
+              && catalog.binding(stored.id(), sql) instanceof Binding binding
+              && binding.uses(Reference.of(owned)))) {
+        rows.add(
+            "classid",
+            RelationRows.tableOid("pg_class"),
+            "objid",
+            ObjectIds.of(owned.id()),
+            "refclassid",
+            RelationRows.tableOid("pg_class"),
+            "refobjid",
+            table.oid(),
+            "refobjsubid",
+            attribute.number(),
+            "deptype",
+            AUTOMATIC);
       }
     }
   }
@@ -144,40 +137,6 @@ final class DependencyRows {
         "refclassid", RelationRows.tableOid("pg_class"),
         "refobjid", relation,
         "deptype", kind);
-  }
-
-  /** Takes down the relations that a text names in quotes. */
-  private static final class Mentioned implements ObjectNaming {
-    private final SessionNaming naming;
-    private final Set<Relation> found = new LinkedHashSet<>();
-
-    Mentioned(SessionNaming naming) {
-      this.naming = naming;
-    }
-
-    @Override
-    public List<String> parts(QualifiedName name) {
-      return naming.parts(name);
-    }
-
-    @Override
-    public List<String> functionParts(QualifiedName name) {
-      return naming.functionParts(name);
-    }
-
-    @Override
-    public String quoted(String name) {
-      return naming.quoted(name);
-    }
-
-    @Override
-    public String relation(String text) {
-      Relation relation = naming.find(text);
-      if (relation != null) {
-        found.add(relation);
-      }
-      return text;
-    }
   }
 
   /** Dumps leave out the types of an extension. */
@@ -193,20 +152,5 @@ final class DependencyRows {
         PostgresCatalog.PGVECTOR_OID,
         "deptype",
         'e');
-  }
-
-  /** The tables whose rows functions take or return. */
-  private void rowTypes(CatalogRows rows) {
-    objects
-        .functions()
-        .forEach((oid, function) ->
-            Stream.concat(
-                    Stream.ofNullable(function.result()),
-                    function.parameters().stream().map(FunctionDefinition.Parameter::type))
-                .map(type -> ObjectNames.find(ObjectNames.parts(type), schemas, objects::relation))
-                .filter(relation -> relation != null && relation.table() != null)
-                .map(Relation::oid)
-                .distinct()
-                .forEach(table -> dependency(rows, "pg_proc", oid, table, NORMAL)));
   }
 }

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.ddl.follow.DependentTexts;
+import io.phenixdb.planner.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.dump.PostgresSupplement;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
@@ -81,7 +81,7 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
           add(rows, rule, "pg_rewrite", oid(PostgresSupplement.tableOf(graph)));
         } else if (catalog.table(name) instanceof TableDefinition read) {
           if ((continuous && read.continuous() != null)
-              || (read.versioning() != null && DependentTexts.mentions(sql, "SYSTEM_TIME"))) {
+              || (read.versioning() != null && FunctionBodies.mentions(sql, "SYSTEM_TIME"))) {
             add(rows, rule, "pg_rewrite", oid(read.id()));
           }
           if (sql.toUpperCase(Locale.ROOT).contains("MATCH")) {

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.text.EncodingFunctions;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.builtin.CatalogFunction;
+import io.phenixdb.planner.dump.RoutineText;
 import io.phenixdb.planner.postgres.PostgresText;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
@@ -86,10 +87,11 @@ final class FunctionCalls implements CatalogCalls {
       }
       case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
       case PG_GET_RULEDEF -> rule((Long) present(first));
-      case PG_GET_FUNCTION_SQLBODY -> null;
+
       case PG_GET_EXPR -> PostgresText.expression((String) present(first), naming);
       case PG_GET_TRIGGERDEF -> trigger((Long) first);
       case PG_GET_FUNCTIONDEF,
+          PG_GET_FUNCTION_SQLBODY,
           PG_GET_FUNCTION_RESULT,
           PG_GET_FUNCTION_ARGUMENTS,
           PG_GET_FUNCTION_IDENTITY_ARGUMENTS ->
@@ -266,6 +268,8 @@ final class FunctionCalls implements CatalogCalls {
     }
     return switch (wanted) {
       case PG_GET_FUNCTIONDEF -> functions.definition(function);
+      case PG_GET_FUNCTION_SQLBODY ->
+          function.traits().standardBody() ? RoutineText.standardBody(function) : null;
       case PG_GET_FUNCTION_RESULT -> functions.result(function);
       default -> functions.arguments(function, wanted == CatalogFunction.PG_GET_FUNCTION_ARGUMENTS);
     };

@@ -81,10 +81,9 @@ final class FunctionTexts {
         + "\n LANGUAGE "
         + function.language().name().toLowerCase(Locale.ROOT)
         + (traits.isEmpty() ? "" : "\n" + traits)
-        + "\nAS "
-        + quote
-        + function.body()
-        + quote
+        + (function.traits().standardBody()
+            ? "\n" + RoutineText.standardBody(function)
+            : "\nAS " + quote + function.body() + quote)
         + "\n";
   }
 

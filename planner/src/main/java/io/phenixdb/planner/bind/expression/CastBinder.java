@@ -18,6 +18,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
+import io.phenixdb.planner.system.PostgresType;
 import io.phenixdb.planner.type.ArrayShapes;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
@@ -143,6 +144,11 @@ final class CastBinder {
       return bits;
     }
     String text = Untyped.valueOf(value);
+    if (text != null
+        && ReferenceSqlType.reference(type) == PostgresType.REGCLASS
+        && Untyped.of(value) instanceof Untyped literal) {
+      binder.columns().recorder().noteRelation(text, literal.place());
+    }
     if (text != null
         && ReferenceSqlType.reference(Objects.requireNonNullElse(type.getComponentType(), type))
             != null

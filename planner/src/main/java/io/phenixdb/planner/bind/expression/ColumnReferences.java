@@ -13,14 +13,16 @@ import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.catalog.HiddenColumns;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.resolve.NameSuggestions;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.system.ObjectIds;
 import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.planner.time.PartitionConditions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
@@ -63,7 +65,7 @@ public final class ColumnReferences {
   private final Rows rows;
 
   private final BiFunction<SqlNode, Scope, RexNode> expressions;
-  private @Nullable NameRecorder recorder;
+  private final NameRecorder recorder;
 
   /**
    * Names for a statement.
@@ -73,27 +75,14 @@ public final class ColumnReferences {
   ColumnReferences(Functions functions, BiFunction<SqlNode, Scope, RexNode> expressions) {
     this.expressions = expressions;
     this.functions = functions;
+    this.recorder = new NameRecorder(functions::context);
     this.make = functions.make();
     this.rows = new Rows(functions.coercion());
   }
 
-  /** Begins to record what names mean. */
-  public ResolvedNames record() {
-    recorder = new NameRecorder(new ResolvedNames());
-    return recorder.resolved();
-  }
-
-  /** Notes the names that an item of FROM defines. */
-  public void noteItem(SqlNode item, Namespace names) {
-    if (recorder != null) {
-      recorder.noteItem(item, names);
-    }
-  }
-
-  private void noteColumns(SqlIdentifier name, List<Column> columns, Scope scope) {
-    if (recorder != null) {
-      recorder.noteColumns(name, columns, scope);
-    }
+  /** Notes what the names of a definition mean. */
+  public NameRecorder recorder() {
+    return recorder;
   }
 
   /** The value of a name: a column, a field of one, a whole row or a function without arguments. */
@@ -141,7 +130,7 @@ public final class ColumnReferences {
     }
     Column column = unqualified(name, scope);
     if (column != null) {
-      noteColumns(name, List.of(column), scope);
+      recorder.noteColumns(name, List.of(column), scope);
       return column;
     }
     Source source = scope.source(name.names, name);
@@ -166,7 +155,9 @@ public final class ColumnReferences {
         table.partitioning() == null
             ? make.integer(ObjectIds.of(table.id()))
             : expressions.apply(
-                StoredSql.expression(new PartitionConditions(table).objectId(table.id())),
+                StoredExpression.overPartitionKeys(
+                    table,
+                    StoredSql.expression(new PartitionConditions(table).objectId(table.id()))),
                 Scope.root()
                     .with((name, _) -> name.isSimple() ? source.stored(name.getSimple()) : null));
     RexNode value = functions.coercion().convert(oid, DataType.BIGINT);
@@ -203,13 +194,16 @@ public final class ColumnReferences {
       Source source = scope.source(parts.subList(0, length), name);
       if (source != null) {
         Column column = Namespace.find(source.columns(), parts.get(length), name);
-        if (column == null && parts.get(length).equals(TABLE_OID)) {
-          column = tableOid(source);
+        if (column == null) {
+          column =
+              parts.get(length).equals(TABLE_OID)
+                  ? tableOid(source)
+                  : tierCondition(source, parts.get(length));
         }
         if (column == null) {
           throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
         }
-        return field(column, parts.subList(length + 1, parts.size()), name);
+        return fields(column, name, length, scope);
       }
     }
     Column parameter = unqualified(name, scope);
@@ -220,15 +214,40 @@ public final class ColumnReferences {
     if (row == null || Rows.names(row.value()).isEmpty()) {
       throw missingTable(name);
     }
-    return field(row, parts.subList(1, parts.size()), name);
+    return fields(row, name, 0, scope);
   }
 
-  private Column field(Column column, List<String> path, SqlNode place) {
+  /** The fields that follow the part of a name that is a column. */
+  private Column fields(Column column, SqlIdentifier name, int part, Scope scope) {
+    recorder.noteColumn(name, part, column, scope.names());
     Column value = column;
-    for (String field : path) {
-      value = new Column(field, rows.field(value.value(), field, place));
+    for (int i = part + 1; i < name.names.size(); i++) {
+      value = new Column(name.names.get(i), field(value.value(), name, i, name));
     }
     return value;
+  }
+
+  /** The field of a row that a part of a name stands for. */
+  RexNode field(RexNode row, SqlIdentifier name, int part, SqlNode place) {
+    recorder.noteField(name, part, Expressions.typeOf(row));
+    return rows.field(row, name.names.get(part), place);
+  }
+
+  /** The condition of a tier policy, which {@link TierRules} reads as a column; else null. */
+  private @Nullable Column tierCondition(Source source, String name) {
+    for (TierPolicy policy :
+        source.table() == null
+            ? List.<TierPolicy>of()
+            : functions.context().catalog().tierPoliciesOf(source.table().id())) {
+      if (name.equals(TierRules.column(policy)) && policy.condition() instanceof String sql) {
+        return new Column(
+            name,
+            expressions.apply(
+                StoredExpression.of(policy.tableId(), sql),
+                Scope.root().with(Namespace.of(source))));
+      }
+    }
+    return null;
   }
 
   private static DatabaseException undefined(
@@ -259,7 +278,7 @@ public final class ColumnReferences {
       throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "SELECT * needs a FROM clause");
     }
     columns.forEach(column -> scope.noteUse(column.value(), name));
-    noteColumns(name, columns, scope);
+    recorder.noteColumns(name, columns, scope);
     return columns;
   }
 

@@ -83,8 +83,12 @@ final class DomainChecks {
       operands.add(
           binder
               .relations()
-              .inside(
-                  domain,
+              .in(
+                  binder
+                      .relations()
+                      .context()
+                      .inside(domain.name(), domain.id())
+                      .bound(domain.id(), check.sql()),
                   () -> binder.condition(StoredSql.expression(check.sql()), scope, "CHECK")));
       operands.add(make.text(check.name()));
     }

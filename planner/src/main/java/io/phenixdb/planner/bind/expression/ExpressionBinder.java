@@ -17,6 +17,7 @@ import io.phenixdb.planner.bind.value.Functions;
 import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Preferring;
@@ -117,6 +118,10 @@ public final class ExpressionBinder {
   }
 
   private RexNode call(SqlCall call, Scope scope) {
+    if (call.getOperator() instanceof StoredExpression stored) {
+      return relations.in(
+          stored.inside(relations.context()), () -> bind(call.<SqlNode>operand(0), scope));
+    }
     if (call.getOperator() instanceof Assigned assigned) {
       return casts.assigned(call.operand(0), assigned.type(), scope);
     }
@@ -149,11 +154,11 @@ public final class ExpressionBinder {
       case ROW -> rows().row(fields(call, scope));
       case ARRAY_VALUE_CONSTRUCTOR -> array(call, scope);
       case DOT ->
-          rows()
-              .field(
-                  value(call.operand(0), scope),
-                  call.<SqlIdentifier>operand(1).names.getLast(),
-                  call);
+          columns.field(
+              value(call.operand(0), scope),
+              call.operand(1),
+              call.<SqlIdentifier>operand(1).names.size() - 1,
+              call);
       case LITERAL_CHAIN -> literals.bind(SqlLiteralChainOperator.concatenateOperands(call));
       case NEXT_VALUE -> CatalogForms.nextValue(functions, call.operand(0));
       case JSON_VALUE_EXPRESSION ->

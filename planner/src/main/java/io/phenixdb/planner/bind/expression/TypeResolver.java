@@ -13,6 +13,7 @@ import io.phenixdb.planner.routine.DeclaredType;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
 import io.phenixdb.planner.type.PhenixTypeFactory;
 import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -128,9 +129,17 @@ public final class TypeResolver {
     RelDataType type =
         defined != null ? make.type(defined.type(), false) : make.types().named(name.names);
     if (type != null) {
+      context.note(names -> {
+        if (defined != null) {
+          names.types.put(name.names, defined);
+        } else {
+          names.use(Reference.toBuiltIn(name.names.getLast()));
+        }
+      });
       return type;
     }
     if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
+      context.note(names -> names.types.put(name.names, table));
       return make.type(
           DataType.of(
               new RowType(

@@ -12,6 +12,7 @@ import io.phenixdb.planner.bind.value.Rows;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.planner.routine.InterpretedCalls;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.type.TypeMapping;
@@ -62,6 +63,7 @@ public final class UserFunctions {
   private final ExpressionBinder binder;
   private final Expressions make;
   private final Algebra algebra;
+  private boolean inlining = true;
   private int depth;
   private int expansions;
 
@@ -69,6 +71,11 @@ public final class UserFunctions {
     this.binder = binder;
     this.make = binder.make();
     this.algebra = binder.algebra();
+  }
+
+  /** Without inlining, a call has its declared result type and the body is not read. */
+  public void setInlining(boolean wanted) {
+    inlining = wanted;
   }
 
   /** The user-defined function that a call means, or null. */
@@ -111,6 +118,7 @@ public final class UserFunctions {
     String result = function.result();
     if (function.rows()
         || result == null
+        || !inlining
         || !InterpretedCalls.isInlined(function)
         || hasColumnsOfQuery(result)
         || isComposite(result)) {
@@ -164,7 +172,7 @@ public final class UserFunctions {
 
   /** The rows of a call in FROM. */
   public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
-    if (!InterpretedCalls.isInlined(function)) {
+    if (!inlining || !InterpretedCalls.isInlined(function)) {
       return binder.query(binder.relations().interpreted().rows(function, call), scope);
     }
     List<RexNode> arguments = arguments(function, call, scope);
@@ -355,7 +363,8 @@ public final class UserFunctions {
                           given.containsKey(i)
                               ? given.get(i)
                               : binder.bind(
-                                  StoredSql.expression(Objects.requireNonNull(otherwise)),
+                                  StoredExpression.of(
+                                      function.id(), Objects.requireNonNull(otherwise)),
                                   Scope.root());
                       return cast(value, parameters.get(i).type(), call);
                     })

@@ -73,7 +73,7 @@ final class FromBinder {
   Bound item(SqlNode node, Namespace before) {
     CancelPoint.check();
     Bound item = byKind(node, before);
-    binder.columns().noteItem(node, item.names());
+    binder.columns().recorder().noteItem(node, item.names());
     return item;
   }
 
@@ -144,6 +144,7 @@ final class FromBinder {
     Relations.Named named = binder.relations().read(name, hints);
     Relation rows = algebra.relation(named.rows().rel());
     List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
+    binder.columns().recorder().noteTable(name, columns);
     List<String> order = named.order();
     if (!order.isEmpty()) {
       columns.sort(

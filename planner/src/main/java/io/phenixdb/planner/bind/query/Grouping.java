@@ -13,6 +13,7 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.AggregateFunction;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -208,16 +209,22 @@ final class Grouping {
     for (Source source : scope.names().sources()) {
       KeyDefinition key = source.table() == null ? null : source.table().primaryKey();
       if (key != null && source.column(id) != null) {
-        return sets.stream()
-            .allMatch(set ->
-                key.columns().stream()
-                    .allMatch(ordinal ->
-                        set.contains(
-                            source.stored(
-                                Objects.requireNonNull(source.table())
-                                    .columns()
-                                    .get(ordinal)
-                                    .name()))));
+        long tableId = Objects.requireNonNull(source.table()).id();
+        boolean determined =
+            sets.stream()
+                .allMatch(set ->
+                    key.columns().stream()
+                        .allMatch(ordinal ->
+                            set.contains(
+                                source.stored(
+                                    Objects.requireNonNull(source.table())
+                                        .columns()
+                                        .get(ordinal)
+                                        .name()))));
+        if (determined) {
+          binder.relations().context().note(names -> names.use(Reference.toPrimaryKey(tableId)));
+        }
+        return determined;
       }
     }
     return false;

@@ -210,6 +210,7 @@ final class JoinBinder {
           SqlState.UNDEFINED_COLUMN,
           "column \"" + name + "\" of USING does not exist on both sides of the join");
     }
+    binder.columns().recorder().noteColumn(join, 0, column, side);
     return column;
   }
 

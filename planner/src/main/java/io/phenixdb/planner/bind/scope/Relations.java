@@ -4,7 +4,6 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
@@ -49,11 +48,13 @@ public interface Relations {
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();
 
-  /** Binds the constraints of a domain. */
-  <T> T inside(TypeDefinition domain, Supplier<T> binding);
+  /** Binds a stored definition in its own context. */
+  <T> T in(PlanningContext other, Supplier<T> binding);
 
   /** Binds the body of a function. */
-  <T> T inside(FunctionDefinition function, Supplier<T> binding);
+  default <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    return in(context().inside(function), binding);
+  }
 
   /** Binds something only to learn its types. The result needs no privileges and must not run. */
   <T> T describing(Supplier<T> binding);

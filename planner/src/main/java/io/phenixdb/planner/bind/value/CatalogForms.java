@@ -7,6 +7,7 @@ import io.phenixdb.planner.builtin.CatalogFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.NextValueOperator;
+import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -21,6 +22,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +88,7 @@ public final class CatalogForms {
 
   /** The sequence of a name; 42P01 if there is none, 42501 if the user may not use it. */
   private static SequenceDefinition sequence(PlanningContext context, SqlIdentifier name) {
-    SequenceDefinition sequence = context.find(name.names, context.catalog()::sequence);
+    SequenceDefinition sequence = new CatalogNames(context).find(name, context.catalog()::sequence);
     if (sequence == null) {
       throw StatementErrors.at(
           name, SqlState.UNDEFINED_TABLE, "there is no sequence " + String.join(".", name.names));
@@ -107,7 +109,9 @@ public final class CatalogForms {
       throw StatementErrors.unsupported(
           call.place(), call.name() + " needs the name of its sequence as a string literal", null);
     }
-    return new SqlIdentifier(Identifiers.folded(text), call.place().getParserPosition());
+    SqlNode place =
+        Untyped.of(argument) instanceof Untyped literal ? literal.place() : call.place();
+    return new SqlIdentifier(Identifiers.folded(text), place.getParserPosition());
   }
 
   /** With literal arguments it is a literal, so that it can name the sequence of SETVAL. */
@@ -118,7 +122,7 @@ public final class CatalogForms {
     }
     PlanningContext context = functions.context();
     SqlIdentifier name = name(call);
-    TableDefinition table = context.find(name.names, context.catalog()::table);
+    TableDefinition table = new CatalogNames(context).find(name, context.catalog()::table);
     if (table == null) {
       throw StatementErrors.at(name, SqlState.UNDEFINED_TABLE, "there is no table " + name);
     }

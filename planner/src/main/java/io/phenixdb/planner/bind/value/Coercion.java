@@ -7,6 +7,7 @@ import io.phenixdb.planner.builtin.TextFunction;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.function.BuiltinOperator;
 import io.phenixdb.planner.function.ConversionOperator;
+import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.type.CastContext;
 import io.phenixdb.planner.type.Casts;
 import io.phenixdb.planner.type.ReferenceSqlType;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.type.EnumType;
 import io.phenixdb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +28,7 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,7 @@ public final class Coercion {
   private final Literals literals;
   private final ParameterTypes parameters;
   private final Supplier<Dialect> dialect;
-  private final Labels labels = new Labels();
+  private @Nullable ResolvedNames recorder;
 
   /**
    * Conversions that record the types of parameters.
@@ -66,9 +69,19 @@ public final class Coercion {
     return literals;
   }
 
-  /** The uses of enumeration labels so far. */
-  public Labels labels() {
-    return labels;
+  /** Begins to record the types of literals, and the enumerations that become text. */
+  public void recordTo(ResolvedNames names) {
+    recorder = names;
+  }
+
+  /** Notes an expression of a type that has an operand of another. */
+  void noteComputed(DataType operand, DataType result) {
+    if (recorder != null
+        && operand.anyEnumeration() instanceof EnumType enumeration
+        && result.row() == null
+        && result.parts().anyMatch(DataType::isCharacter)) {
+      recorder.enumsAsText.add(enumeration.id());
+    }
   }
 
   /** A parameter, still untyped. */
@@ -142,7 +155,11 @@ public final class Coercion {
       RelDataType own = decided.equals(type) ? make.type(target, true) : make.type(decided, true);
       return convert(make.builder().makeDynamicParam(own, index), target, safe);
     }
-    labels.read(untyped.place(), type);
+    if (recorder != null
+        && !type.isCharacter()
+        && !untyped.place().getParserPosition().equals(SqlParserPos.ZERO)) {
+      recorder.literals.put(untyped.place().getParserPosition(), type);
+    }
     if (safe || type.equals(DataType.VARCHAR) || target instanceof ReferenceSqlType) {
       return convert(make.text(text), target, safe);
     }
@@ -240,7 +257,7 @@ public final class Coercion {
       return node;
     }
     DataType to = TypeMapping.dataType(target);
-    labels.computed(typeOf(node), to);
+    noteComputed(typeOf(node), to);
     if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(node)) {
       return convert(PostgresTexts.of(make, node), target, safe);
     }

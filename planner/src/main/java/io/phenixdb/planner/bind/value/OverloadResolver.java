@@ -104,7 +104,7 @@ public final class OverloadResolver {
     }
     RelDataType type = ResultTypes.of(make, best, converted, wanted, place);
     converted.forEach(
-        argument -> coercion.labels().computed(typeOf(argument), TypeMapping.dataType(type)));
+        argument -> coercion.noteComputed(typeOf(argument), TypeMapping.dataType(type)));
     return new Resolved<>(best, converted, type);
   }
 

@@ -20,6 +20,7 @@ import io.phenixdb.storage.access.SecuredObject.Kind;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -143,17 +144,14 @@ public final class OwnerPlanner {
         continue;
       }
       switch (object.kind()) {
-        case TABLE -> drops.add(requireNonNull(catalog.table(id)));
-        case VIEW -> drops.add(requireNonNull(catalog.view(id)));
-        case GRAPH -> drops.add(requireNonNull(catalog.graph(id)));
-        case FUNCTION -> drops.add(requireNonNull(catalog.function(id)));
+        case TABLE, VIEW, GRAPH, FUNCTION, TYPE ->
+            drops.add(requireNonNull(SchemaMember.of(catalog, id)));
         case SEQUENCE -> {
           if (catalog.sequence(id) instanceof SequenceDefinition own && own.ownerTableId() == 0) {
-            drops.add(statement, own);
+            drops.add(own);
           }
         }
-        case TYPE -> changes.add(new CatalogChange.DropType(id));
-        case COLLATION -> changes.add(new CatalogChange.DropCollation(name));
+        case COLLATION -> drops.add(requireNonNull(catalog.collations().get(name)));
         case SERVER -> changes.add(new CatalogChange.DropServer(id));
         case SCHEMA -> changes.add(new CatalogChange.DropSchema(object.schema()));
       }

@@ -8,7 +8,6 @@ import io.phenixdb.planner.convert.StatementScope;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.access.RowPolicies;
@@ -162,12 +161,12 @@ public final class PolicyPlanner {
       return null;
     }
     DdlScope.requireNoParameters(node, "a policy");
-    SqlNode full = new NameQualifier(scope.names(), scope.catalog()).qualify(node);
-    String text = CanonicalText.of(full); // before binding, which may rewrite the tree
+
+    String text = CanonicalText.of(node); // before binding, which may rewrite the tree
     SqlSelect values =
         Selects.of(
             SqlParserPos.ZERO,
-            SqlNodeList.of(full),
+            SqlNodeList.of(node),
             StatementScope.source(table, table.name().name()),
             null);
     var type = scope.queries().columns(values).getFirst().type();

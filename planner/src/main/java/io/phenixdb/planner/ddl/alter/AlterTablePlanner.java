@@ -33,9 +33,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.ddl.table.ConstraintPlanner;
@@ -59,6 +57,7 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -66,9 +65,8 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -170,19 +168,32 @@ public final class AlterTablePlanner {
   }
 
   private Command alone(TableDefinition table, AlterTable statement) {
+    if (statement.actions().getFirst() instanceof DropColumn drop && drop.cascade()) {
+      for (ColumnDefinition generated : table.visibleColumns()) {
+        if (SystemVersioning.words(table, generated) == null
+            && scope
+                .definitions()
+                .reads(table.id(), generated.generationSql(), CatalogNames.last(drop.column()))) {
+          return scope.inStages(
+              statement.title(),
+              List.of(
+                  DropSet.columnDrop(table.id(), generated.name()),
+                  now ->
+                      new AlterTablePlanner(now)
+                          .alone(
+                              Objects.requireNonNull(now.catalog().table(table.id())), statement)));
+        }
+      }
+    }
     Alteration alteration = new Alteration(scope, table);
     for (SqlNode action : statement.actions()) {
       apply(alteration, action);
     }
-    new GenerationPlanner(scope).check(statement, alteration.draft.definition());
-    // A query that groups by a primary key may select any column of its table.
-    boolean losesKey =
-        table.primaryKey() != null
-            && alteration.draft.primaryKey == null
-            && statement.actions().stream()
-                .anyMatch(action -> action instanceof DropConstraint drop && !drop.cascade());
-    if (losesKey || statement.actions().stream().anyMatch(AlterTablePlanner::concernsDependents)) {
-      followDependents(statement, alteration);
+    alteration.onlyRenames =
+        statement.actions().stream()
+            .allMatch(action -> action instanceof RenameColumn || RenamePlanner.renames(action));
+    if (!alteration.onlyRenames) {
+      new GenerationPlanner(scope).check(statement, alteration.draft.definition());
     }
     return alteration.command(statement.title());
   }
@@ -293,31 +304,6 @@ public final class AlterTablePlanner {
     };
   }
 
-  private static boolean concernsDependents(SqlNode action) {
-    return action instanceof RenameColumn
-        || RenamePlanner.renames(action)
-        || action instanceof SetColumnType;
-  }
-
-  private void followDependents(AlterTable statement, Alteration alteration) {
-    TableDefinition table = alteration.table;
-    DependentTexts dependents = new DependentTexts(scope);
-    alteration.after.addAll(dependents.derived(alteration.changes()));
-    Set<String> names = new HashSet<>(List.of(table.name().name(), alteration.draft.name.name()));
-    new Dependencies(scope)
-        .viewsOn(List.of(table.name()))
-        .forEach(view -> names.add(view.name().name()));
-    dependents.requireValid(
-        statement,
-        "alter table " + table.name(),
-        alteration.changes(),
-        text ->
-            (text.table() != null && text.table().id() == table.id())
-                || names.stream()
-                    .anyMatch(
-                        name -> DependentTexts.mentions(text.sql(), name.replace("\"", "\"\""))));
-  }
-
   private void apply(Alteration alteration, SqlNode action) {
     switch (action) {
       case AddColumn add -> addColumn(alteration, add);
@@ -364,7 +350,7 @@ public final class AlterTablePlanner {
           "columns for the times of rows are declared by CREATE TABLE alone",
           "write ADD SYSTEM VERSIONING, which has hidden ones: row_start and row_end");
     }
-    alteration.followColumn(null, CatalogNames.last(add.column().name()));
+
     // Ids of added columns lie above those of CREATE TABLE and are never given twice.
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     new ColumnPlanner(scope).append(draft, add.column(), columnId, alteration.before);

@@ -2,7 +2,6 @@ package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.follow.ColumnChange;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.CompanionKeys;
@@ -10,7 +9,6 @@ import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
@@ -20,7 +18,6 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,8 +57,11 @@ public final class Alteration {
   /** Whether a generated column gets other values under the same id. */
   boolean regenerated;
 
-  /** The catalog of the statement with the texts that have followed its actions so far. */
-  private Catalog followed;
+  /**
+   * Whether it only renames. The texts of the draft then have the old names until the command is
+   * bound.
+   */
+  boolean onlyRenames;
 
   private @Nullable String assignments;
   private @Nullable String where;
@@ -70,7 +70,7 @@ public final class Alteration {
   public Alteration(DdlScope scope, TableDefinition table) {
     this.scope = scope;
     this.table = table;
-    this.followed = scope.catalog();
+
     this.draft = new TableDraft(table);
     this.converted = new ConvertedColumns(scope, table);
   }
@@ -85,37 +85,6 @@ public final class Alteration {
     if (sentence != null) {
       notices.add(sentence);
     }
-  }
-
-  /** The catalog with the draft, and with the texts that have followed the actions so far. */
-  Catalog catalog() {
-    return followed.withDraft(draft.definition());
-  }
-
-  /** Takes the changes of stored texts that an action causes. */
-  void follow(List<CatalogChange> changes) {
-    for (CatalogChange change : changes) {
-      if (change instanceof CatalogChange.AlterTable own && own.table().id() == draft.id) {
-        Collections.copy(draft.columns, own.table().columns());
-        Collections.copy(draft.checks, own.table().checks());
-        draft.partitioning = own.table().partitioning();
-      } else {
-        after.add(change);
-        followed = followed.after(List.of(change));
-      }
-    }
-  }
-
-  /**
-   * Keeps the meaning of views; called before the draft gains, loses or renames a column.
-   *
-   * @param oldName null for a column that is added
-   * @param newName null for a column that is dropped
-   */
-  ColumnChange followColumn(@Nullable String oldName, @Nullable String newName) {
-    ColumnChange change = ColumnChange.of(draft.definition(), followed, oldName, newName);
-    follow(change.inViews(catalog(), scope));
-    return change;
   }
 
   /** All changes of the catalog in their order. */
@@ -186,7 +155,9 @@ public final class Alteration {
     if (draft.partitioning != null && !converted.isEmpty()) {
       draft.partitioning = draft.partitioning.moved(table, draft.definition());
     }
-    completeKeys();
+    if (!onlyRenames) {
+      completeKeys();
+    }
     List<CatalogChange> last = new ArrayList<>();
     draft.newIndexes.forEach(index -> last.add(new CatalogChange.CreateIndex(index)));
     List<CatalogChange> changes = new ArrayList<>(before);
@@ -267,7 +238,7 @@ public final class Alteration {
       if (partitioning != null
           && draft.columns.stream()
               .noneMatch(now -> now.id() == key.id() && now.type().kind() == key.type().kind())
-          && PartitionKeys.reads(partitioning, key)) {
+          && PartitionKeys.reads(table, key, scope)) {
         throw StatementErrors.at(
             null,
             SqlState.INVALID_TABLE_DEFINITION,

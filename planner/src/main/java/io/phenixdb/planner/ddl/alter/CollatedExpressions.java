@@ -1,7 +1,6 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.HashSet;
@@ -24,7 +23,7 @@ record CollatedExpressions(DdlScope scope, Alteration alteration) {
         alteration.allColumns().stream()
             .filter(ordinal ->
                 alteration.draft.columns.get(ordinal).generationSql() instanceof String sql
-                    && Dependencies.namesIn(sql).contains(column))
+                    && scope.definitions().reads(table.id(), sql, column))
             .filter(ordinal -> indexed.contains(ordinal) || !sortKeys.contains(ordinal))
             .toList();
     // A sort key may repeat the expression of an index, and a foreign key may be about to get one.

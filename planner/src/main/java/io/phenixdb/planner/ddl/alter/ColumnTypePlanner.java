@@ -6,7 +6,6 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.TunerMarks;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.ColumnPlanner;
@@ -17,19 +16,20 @@ import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.type.DataType;
 import io.phenixdb.storage.type.TypeKind;
@@ -124,7 +124,7 @@ final class ColumnTypePlanner {
         each.name().startsWith(ColumnDefinition.INDEX_EXPRESSION)
                 && each.generationSql() instanceof String sql
             ? each.withCollation(
-                Collation.of(scope.queries().typeOf(StoredSql.expression(sql), changed)))
+                Collation.of(scope.queries().typeOf(StoredExpression.of(draft.id, sql), changed)))
             : each);
     if (collation != null
         && !collation.deterministic()
@@ -177,12 +177,11 @@ final class ColumnTypePlanner {
               + " converted",
           "add a column of the new type, fill it and drop the old one");
     }
-    List<TableDefinition> referring = new ArrayList<>(new Dependencies(scope).referring(draft.id));
+    List<TableDefinition> referring = new ArrayList<>(scope.referring(draft.id));
     referring.add(draft.definition());
     for (TableDefinition other : referring) {
       boolean needed =
-          Dependencies.foreignKeys(other, draft.id)
-              .anyMatch(key -> key.referencedColumns().contains(ordinal));
+          other.foreignKeysTo(draft.id).anyMatch(key -> key.referencedColumns().contains(ordinal));
       if (needed) {
         throw StatementErrors.unsupported(
             set,
@@ -232,7 +231,9 @@ final class ColumnTypePlanner {
     for (int i = 0; i < draft.columns.size(); i++) {
       ColumnDefinition kept = draft.columns.get(i);
       String sql = kept.generationSql();
-      if (kept.isHidden() && sql != null && Dependencies.namesIn(sql).contains(column.name())) {
+      if (kept.isHidden()
+          && sql != null
+          && scope.definitions().reads(draft.id, sql, column.name())) {
         DataType type = new GenerationPlanner(scope).expression(draft.definition(), sql).type();
         if (!type.equals(kept.type()) && !ColumnChanges.widens(kept.type(), type)) {
           refuseGenerating(draft, set, column);
@@ -247,7 +248,7 @@ final class ColumnTypePlanner {
     TableDraft draft = alteration.draft;
     for (ColumnDefinition kept : draft.columns) {
       String sql = kept.generationSql();
-      if (sql != null && Dependencies.namesIn(sql).contains(column.name())) {
+      if (sql != null && scope.definitions().reads(draft.id, sql, column.name())) {
         if (!kept.isHidden()) {
           refuseGenerating(draft, set, column);
         }
@@ -280,8 +281,8 @@ final class ColumnTypePlanner {
   private void refuseBuiltOn(Alteration alteration, SetColumnType set, int ordinal) {
     long tableId = alteration.table.id();
     List<String> users = new ArrayList<>();
-    for (PropertyGraphDefinition graph : new Dependencies(scope).graphsOn(tableId)) {
-      if (new OrdinalShift(ordinal).isUsed(graph, tableId)) {
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(tableId)) {
+      if (new OrdinalShift(ordinal).isKey(graph, tableId)) {
         users.add("property graph " + graph.name());
       }
     }
@@ -308,12 +309,11 @@ final class ColumnTypePlanner {
   }
 
   /** What is generated from a column may be another value for another type. */
-  private static void refuseGenerating(
-      TableDraft draft, SetColumnType set, ColumnDefinition column) {
+  private void refuseGenerating(TableDraft draft, SetColumnType set, ColumnDefinition column) {
     for (ColumnDefinition other : draft.columns) {
       String sql = other.generationSql();
       if (sql != null
-          && (other.equals(column) || Dependencies.namesIn(sql).contains(column.name()))) {
+          && (other.equals(column) || scope.definitions().reads(draft.id, sql, column.name()))) {
         throw StatementErrors.unsupported(
             set,
             "column \""
@@ -327,13 +327,13 @@ final class ColumnTypePlanner {
 
   /** What a continuous aggregate has stored is of the old type. */
   private void refuseFollowed(TableDefinition table, SetColumnType set, ColumnDefinition column) {
-    for (ViewDefinition view : new Dependencies(scope).viewsOnColumn(table.name(), column.name())) {
-      TableDefinition stored = scope.catalog().table(view.id());
-      if (stored != null && stored.continuous() != null) {
+    for (StoredText text :
+        scope.definitions().dependents(new Reference(table.id(), column.name()))) {
+      if (text.kind() == StoredText.Kind.CONTINUOUS_AGGREGATE) {
         throw StatementErrors.unsupported(
             set,
             "column \"%s\" cannot change its type: the continuous aggregate %s reads it"
-                .formatted(column.name(), view.name()),
+                .formatted(column.name(), text.owner(scope.catalog()).name()),
             "drop that first");
       }
     }

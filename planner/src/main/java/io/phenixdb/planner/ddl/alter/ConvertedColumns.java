@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,6 +95,13 @@ final class ConvertedColumns {
   /** What happens when they are filled. */
   List<CatalogChange> after(TableDraft draft) {
     List<CatalogChange> changes = new ArrayList<>();
+    // The properties of graphs have moved with the old columns, and return to their ordinals.
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(table.id())) {
+      if (columns.keySet().stream()
+          .anyMatch(ordinal -> new OrdinalShift(ordinal).isUsed(graph, table.id()))) {
+        changes.add(new CatalogChange.CreateGraph(graph.withId(scope.newId()), true));
+      }
+    }
     changes.add(new CatalogChange.AlterTable(draft.definition()));
     indexes()
         .forEach(index ->

@@ -1,29 +1,25 @@
 package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.DropColumn;
-import io.phenixdb.planner.ddl.follow.ColumnChange;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ColumnPositions;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
-import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,12 +32,10 @@ import java.util.Set;
  */
 public final class DropColumnPlanner {
   private final DdlScope scope;
-  private final Dependencies dependencies;
 
   /** Plans with the catalog and the names of a statement. */
   public DropColumnPlanner(DdlScope scope) {
     this.scope = scope;
-    this.dependencies = new Dependencies(scope);
   }
 
   /** Adds the loss of a column, and of what it takes along, to an alteration. */
@@ -63,10 +57,7 @@ public final class DropColumnPlanner {
     ValidTimePlanner.requireFree(draft, drop.column(), column);
     Set<Integer> kept = keptExpressions(draft, drop, column);
     OrdinalShift shift = new OrdinalShift(ordinal);
-    ColumnChange change = alteration.followColumn(column.name(), null);
-    freePolicies(alteration, drop, column.name());
-    freeTriggers(alteration, drop, column.name());
-    freeGraphs(alteration, drop, column.name(), shift);
+    freeDependents(alteration, drop, column.name(), shift);
     freeReferences(alteration, drop, ordinal);
     draft.uniqueKeys.removeIf(key -> key.columns().stream().anyMatch(kept::contains));
     kept.forEach(each -> IndexedColumns.free(scope, draft, each));
@@ -78,17 +69,15 @@ public final class DropColumnPlanner {
         && own.ownerTableId() == draft.id) {
       alteration.after.add(new CatalogChange.DropSequence(column.sequenceId()));
     }
-    freeViews(alteration, drop, change);
   }
 
   /** The hidden columns that an index has for expressions over a column: they go with it. */
-  private static Set<Integer> keptExpressions(
-      TableDraft draft, DropColumn drop, ColumnDefinition column) {
+  private Set<Integer> keptExpressions(TableDraft draft, DropColumn drop, ColumnDefinition column) {
     Set<Integer> kept = new LinkedHashSet<>();
     for (int i = 0; i < draft.columns.size(); i++) {
       ColumnDefinition other = draft.columns.get(i);
       String sql = other.generationSql();
-      if (sql == null || !Dependencies.namesIn(sql).contains(column.name())) {
+      if (sql == null || !scope.definitions().reads(draft.id, sql, column.name())) {
         continue;
       }
       if (!other.isHidden()) {
@@ -107,56 +96,41 @@ public final class DropColumnPlanner {
     return kept;
   }
 
-  /** A view needs the column if it fails without it, or if it has a star. */
-  private void freeViews(Alteration alteration, DropColumn drop, ColumnChange change) {
-    Set<ViewDefinition> readers = dependencies.viewsOn(change.relations());
-    if (readers.isEmpty()) {
-      return;
-    }
-    Set<ViewDefinition> views = dependencies.viewsOnColumn(alteration.table.name(), "");
-    Set<Long> failing =
-        new DependentTexts(scope).invalidated(alteration.changes(), change::concerns);
-    readers.stream().filter(view -> failing.contains(view.id())).forEach(views::add);
-    if (views.isEmpty()) {
-      return;
-    }
-    requireCascade(drop, "view " + Dependencies.list(views));
-    views.addAll(dependencies.viewsOn(views.stream().map(ViewDefinition::name).toList()));
-    views.forEach(view -> alteration.after.add(dependencies.drop(view)));
-  }
-
-  private void freePolicies(Alteration alteration, DropColumn drop, String column) {
-    PolicyTexts texts = new PolicyTexts(scope);
-    for (RowPolicy policy : texts.naming(alteration.table.id(), column)) {
-      requireCascade(drop, "policy " + policy.name());
-      alteration.before.add(new CatalogChange.DropPolicy(policy.tableId(), policy.name()));
-    }
-    for (TierPolicy policy : new TierPolicyPlanner(scope).naming(alteration.table, column)) {
-      requireCascade(drop, "tier policy " + policy.name());
-      alteration.before.add(new CatalogChange.DropTierPolicy(policy.tableId(), policy.name()));
-    }
-    for (RowPolicy policy : texts.reading(List.of(alteration.table.name()))) {
-      throw DropSet.needed(
-          drop.column(), "a column of table " + alteration.table.name(), "policy " + policy.name());
-    }
-  }
-
-  private void freeGraphs(
+  private void freeDependents(
       Alteration alteration, DropColumn drop, String column, OrdinalShift shift) {
-    for (PropertyGraphDefinition graph : dependencies.graphsOn(alteration.table.id())) {
-      if (shift.isUsed(graph, alteration.table.id())
-          || isNamedInProperty(graph, alteration.table.id(), column)) {
+    long id = alteration.table.id();
+    DropSet drops = new DropSet(scope, drop.cascade());
+    Set<StoredText.Kind> own =
+        Set.of(StoredText.Kind.CHECK, StoredText.Kind.INDEX, StoredText.Kind.PARTITION_KEY);
+    drops.addDependents(
+        new Reference(id, column),
+        "column \"" + column + "\"",
+        text -> text.ownerId() != id || !own.contains(text.kind()));
+    if (scope.catalog().sequence(alteration.table.columns().get(shift.dropped()).sequenceId())
+            instanceof SequenceDefinition serial
+        && serial.ownerTableId() == id) {
+      drops.addDependents(Reference.to(serial.id()), "sequence " + serial.name(), _ -> true);
+    }
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(id)) {
+      if (shift.isUsed(graph, id)) {
         requireCascade(drop, "property graph " + graph.name());
-        alteration.before.add(new CatalogChange.DropGraph(graph.id()));
+        drops.add(graph);
       }
     }
+    for (TriggerDefinition trigger : scope.catalog().triggersOf(id)) {
+      if (trigger.columns().contains(column)) {
+        requireCascade(drop, "trigger " + trigger.name());
+        drops.add(trigger);
+      }
+    }
+    alteration.before.addAll(drops.changes(drop.column()));
   }
 
   /** A graph whose columns move is another object: its adjacency reads rows by their ordinals. */
   private void renewGraphs(Alteration alteration) {
     ColumnPositions positions =
         new ColumnPositions(alteration.table, alteration.draft.definition());
-    for (PropertyGraphDefinition graph : dependencies.graphsOn(alteration.table.id())) {
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(alteration.table.id())) {
       boolean dropped = alteration.before.contains(new CatalogChange.DropGraph(graph.id()));
       PropertyGraphDefinition moved = dropped ? graph : positions.moved(graph);
       if (!moved.equals(graph)) {
@@ -165,27 +139,8 @@ public final class DropColumnPlanner {
     }
   }
 
-  private boolean isNamedInProperty(PropertyGraphDefinition graph, long tableId, String column) {
-    return OrdinalShift.labels(graph, tableId).stream()
-        .flatMap(label -> label.properties().stream())
-        .anyMatch(property ->
-            property.expressionSql() != null
-                && Dependencies.namesIn(property.expressionSql()).contains(column));
-  }
-
-  private void freeTriggers(Alteration alteration, DropColumn drop, String column) {
-    for (TriggerDefinition trigger : scope.catalog().triggersOf(alteration.table.id())) {
-      String condition = trigger.condition();
-      if (trigger.columns().contains(column)
-          || (condition != null && Dependencies.namesIn(condition).contains(column))) {
-        requireCascade(drop, "trigger " + trigger.name());
-        alteration.before.add(new CatalogChange.DropTrigger(trigger.id()));
-      }
-    }
-  }
-
   private void freeReferences(Alteration alteration, DropColumn drop, int ordinal) {
-    for (TableDefinition other : dependencies.referring(alteration.table.id())) {
+    for (TableDefinition other : scope.referring(alteration.table.id())) {
       TableDraft draft = new TableDraft(other);
       boolean loses =
           draft.foreignKeys.removeIf(key ->
@@ -207,13 +162,14 @@ public final class DropColumnPlanner {
     }
     draft.uniqueKeys.removeIf(key -> shift.hits(key.columns()));
     draft.uniqueKeys.replaceAll(shift::moved);
-    draft.checks.removeIf(check -> Dependencies.namesIn(check.sql()).contains(column.name()));
+    draft.checks.removeIf(check -> scope.definitions().reads(draft.id, check.sql(), column.name()));
     if (draft.partitioning != null) {
       draft.partitioning =
           draft.partitioning.map(partition ->
               partition.withConstraints(
                   partition.checks().stream()
-                      .filter(check -> !Dependencies.namesIn(check.sql()).contains(column.name()))
+                      .filter(
+                          check -> !scope.definitions().reads(draft.id, check.sql(), column.name()))
                       .toList(),
                   partition.notNull().stream().filter(id -> id != column.id()).toList()));
     }

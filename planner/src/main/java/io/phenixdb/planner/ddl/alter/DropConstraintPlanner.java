@@ -2,7 +2,6 @@ package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.DropConstraint;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.ddl.table.ValidTimePlanner;
@@ -14,6 +13,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -50,17 +50,21 @@ final class DropConstraintPlanner {
       return;
     }
     ValidTimePlanner.drop(draft, name);
+    DropSet drops = new DropSet(scope, drop.cascade());
     KeyDefinition primaryKey = draft.primaryKey;
     if (primaryKey != null && primaryKey.name().equals(name)) {
       draft.primaryKey = null;
-      freeKey(alteration, drop, primaryKey);
+      drops.addDependents(Reference.toPrimaryKey(draft.id), "the constraint", _ -> true);
+      freeKey(alteration, drop, primaryKey, drops);
+      alteration.before.addAll(drops.changes(drop));
       return;
     }
     for (KeyDefinition key : List.copyOf(draft.uniqueKeys)) {
       if (key.name().equals(name)) {
         refuseIndexKey(draft, drop, name);
         draft.uniqueKeys.remove(key);
-        freeKey(alteration, drop, key);
+        freeKey(alteration, drop, key, drops);
+        alteration.before.addAll(drops.changes(drop));
         return;
       }
     }
@@ -83,17 +87,19 @@ final class DropConstraintPlanner {
   }
 
   /** Drops, with CASCADE, the foreign keys and graphs that need a key which is gone. */
-  private void freeKey(Alteration alteration, DropConstraint drop, KeyDefinition key) {
+  private void freeKey(
+      Alteration alteration, DropConstraint drop, KeyDefinition key, DropSet drops) {
     TableDraft draft = alteration.draft;
     Set<Integer> columns = Set.copyOf(key.columns());
     if (draft.definition().keys().stream()
         .anyMatch(other -> Set.copyOf(other.columns()).equals(columns))) {
       return;
     }
-    Dependencies dependencies = new Dependencies(scope);
-    for (TableDefinition other : dependencies.referring(draft.id)) {
+
+    for (TableDefinition other : scope.referring(draft.id)) {
       List<ForeignKeyDefinition> needing =
-          Dependencies.foreignKeys(other, draft.id)
+          other
+              .foreignKeysTo(draft.id)
               .filter(foreign -> Set.copyOf(foreign.referencedColumns()).equals(columns))
               .toList();
       if (!needing.isEmpty()) {
@@ -110,14 +116,14 @@ final class DropConstraintPlanner {
     if (own) {
       requireCascade(drop, "a foreign key of the table itself");
     }
-    for (PropertyGraphDefinition graph : dependencies.graphsOn(draft.id)) {
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(draft.id)) {
       boolean needs =
           graph.vertexTables().stream()
               .anyMatch(vertex ->
                   vertex.tableId() == draft.id && Set.copyOf(vertex.keyColumns()).equals(columns));
       if (needs) {
         requireCascade(drop, "property graph " + graph.name());
-        alteration.before.add(new CatalogChange.DropGraph(graph.id()));
+        drops.add(graph);
       }
     }
   }

@@ -1,97 +1,146 @@
 package io.phenixdb.planner.ddl.alter;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.ddl.AlterAttributes;
+import io.phenixdb.parser.ddl.alter.DropColumn;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.table.ColumnChanges;
 import io.phenixdb.planner.ddl.table.CompanionKeys;
 import io.phenixdb.planner.ddl.table.IndexedColumns;
+import io.phenixdb.planner.ddl.table.PartitionKeys;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.ddl.table.TableDraft;
 import io.phenixdb.planner.error.StatementErrors;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.time.PartitionConditions;
-import io.phenixdb.storage.access.RowPolicy;
-import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
-import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.type.DataType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What one DROP statement takes away, closed under what needs it, as changes in an order that the
- * catalog accepts: views, graphs, indexes, foreign keys, tables, sequences, functions, schemas.
- * Confined to one planning.
+ * catalog accepts. Confined to one planning.
  */
 public final class DropSet {
   private final DdlScope scope;
   private final boolean cascade;
-  private final Dependencies dependencies;
-  private final Set<ViewDefinition> views = new LinkedHashSet<>();
-  private final Set<PropertyGraphDefinition> graphs = new LinkedHashSet<>();
-  private final Map<Long, TableDefinition> tables = new LinkedHashMap<>();
+  private final Catalog catalog;
+  private final Map<Long, SchemaMember> objects = new LinkedHashMap<>();
+  private final Set<QualifiedName> collations = new LinkedHashSet<>();
+
+  /** The drops of policies and triggers. */
+  private final Set<CatalogChange> parts = new LinkedHashSet<>();
+
+  /**
+   * The searches for dependents that are still to do. They wait until the statement's own objects
+   * are known.
+   */
+  private final Deque<Runnable> open = new ArrayDeque<>();
+
+  /** The stages that drop columns and attributes, by what messages call those. */
+  private final Map<String, Function<DdlScope, Command>> columns = new LinkedHashMap<>();
+
+  private final Map<Long, TypeDefinition> domains = new LinkedHashMap<>();
   private final Map<Long, TableDraft> altered = new LinkedHashMap<>();
   private final Set<Long> indexIds = new LinkedHashSet<>();
 
   /** The ordinals of the columns of dropped indexes, by the ids of their tables. */
   private final Map<Long, Set<Integer>> indexed = new LinkedHashMap<>();
 
-  private final Set<Long> sequenceIds = new LinkedHashSet<>();
-  private final Set<Long> typeIds = new LinkedHashSet<>();
-  private final Set<Long> functionIds = new LinkedHashSet<>();
   private final Set<String> schemas = new LinkedHashSet<>();
-  private final Set<String> emptied = new LinkedHashSet<>();
+  private @Nullable SqlNode place;
 
   /** An empty set. With {@code cascade} it takes along what needs its members. */
   public DropSet(DdlScope scope, boolean cascade) {
     this.scope = scope;
     this.cascade = cascade;
-    this.dependencies = new Dependencies(scope);
+    this.catalog = scope.catalog();
   }
 
-  /** Takes a table away, and all that belongs to it. */
-  public void add(TableDefinition table) {
-    tables.put(table.id(), table);
-    if (table.partitioning() instanceof Partitioning partitioning) {
-      scope.catalog().views().values().stream()
-          .filter(view -> partitioning.ofView(view.id()) != null)
-          .forEach(views::add);
+  /** Drops a relation, graph, sequence, type or function, and what belongs to it. */
+  public void add(SchemaMember object) {
+    if (objects.putIfAbsent(object.id(), object) != null) {
+      return;
     }
+    Partitioning partitioning =
+        switch (object) {
+          case TableDefinition table -> table.partitioning();
+          case ViewDefinition view
+              when catalog.partitioned(view.id()) instanceof TableDefinition table ->
+              new PartitionedRelation(table, view).partitioning();
+          default -> null;
+        };
+    if (partitioning != null) {
+      partitioning.partitions().forEach(each -> add(requireNonNull(catalog.view(each.viewId()))));
+    }
+    catalog.sequencesOf(object.id()).forEach(this::add);
+    open.add(() -> addUsers(object));
+    addDependents(Reference.to(object.id()), title(object), _ -> true);
   }
 
-  /** Takes a view away. */
-  public void add(ViewDefinition view) {
-    views.add(view);
-    if (scope.catalog().partitioned(view.id()) instanceof TableDefinition table
-        && new PartitionedRelation(table, view).partitioning() instanceof Partitioning own) {
-      scope.catalog().views().values().stream()
-          .filter(other -> own.ofView(other.id()) != null)
-          .forEach(views::add);
-    }
+  /** Drops a collation. The catalog refuses that while a column has it. */
+  public void add(Collation collation) {
+    collations.add(collation.name());
+    addDependents(
+        Reference.toCollation(collation.name()), "collation " + collation.name(), _ -> true);
+  }
+
+  void add(TriggerDefinition trigger) {
+    parts.add(new CatalogChange.DropTrigger(trigger.id()));
+  }
+
+  /** Drops some of the definitions that use an object or a column. */
+  void addDependents(Reference used, String what, Predicate<StoredText> wanted) {
+    open.add(() -> {
+      for (StoredText text : scope.definitions().dependents(used)) {
+        if (wanted.test(text)
+            && !objects.containsKey(text.ownerId())
+            && !(text.kind() == StoredText.Kind.PROPERTY && objects.containsKey(text.partId()))) {
+          requireCascade(what, text.title(catalog));
+          drop(text);
+        }
+      }
+    });
   }
 
   /** Takes the indexes of a partition, and of those below it, away. */
@@ -106,16 +155,6 @@ public final class DropSet {
     }
   }
 
-  /** Takes a graph away; its tables stay. */
-  public void add(PropertyGraphDefinition graph) {
-    graphs.add(graph);
-  }
-
-  /** Takes a function away. */
-  public void add(FunctionDefinition function) {
-    functionIds.add(function.id());
-  }
-
   /** Takes a vector index away. */
   public void add(VectorIndexDefinition index) {
     indexed.computeIfAbsent(index.tableId(), _ -> new HashSet<>()).add(index.column());
@@ -125,37 +164,6 @@ public final class DropSet {
   /** Takes a full-text index away. */
   public void add(TextIndexDefinition index) {
     indexIds.add(index.id());
-  }
-
-  /**
-   * Takes a sequence away, unless an identity column needs it (2BP01). A SERIAL loses its default.
-   */
-  public void add(SqlNode place, SequenceDefinition sequence) {
-    for (TableDefinition table : scope.catalog().tables().values()) {
-      for (int i = 0; i < table.columns().size(); i++) {
-        ColumnDefinition column = table.columns().get(i);
-        if (column.sequenceId() != sequence.id()) {
-          continue;
-        }
-        if (column.identity().isDeclared()) {
-          throw StatementErrors.at(
-              place,
-              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "sequence \""
-                  + sequence.name().name()
-                  + "\" feeds an identity column of table \""
-                  + table.name().name()
-                  + "\"",
-              "drop the column");
-        }
-        if (!cascade) {
-          throw needed(
-              place, "sequence " + sequence.name(), "the default of column " + column.name());
-        }
-        draft(table).columns.set(i, ColumnChanges.identified(column, IdentityKind.NONE, 0));
-      }
-    }
-    sequenceIds.add(sequence.id());
   }
 
   /** Drops an index; a unique one with its key. */
@@ -176,158 +184,296 @@ public final class DropSet {
 
   /** Drops everything in a schema, which needs CASCADE as dropping the schema does. */
   public void addAllOf(String schema) {
-    emptied.add(schema);
-    Catalog catalog = scope.catalog();
-    catalog.types().values().stream()
-        .filter(type -> in(schema, type.name()))
-        .forEach(type -> typeIds.add(type.id()));
-    catalog.tables().values().stream().filter(t -> in(schema, t.name())).forEach(this::add);
-    catalog.views().values().stream().filter(v -> in(schema, v.name())).forEach(this::add);
-    catalog.graphs().values().stream().filter(g -> in(schema, g.name())).forEach(this::add);
-    catalog.sequences().values().stream()
-        .filter(s -> in(schema, s.name()) && catalog.table(s.ownerTableId()) == null)
-        .forEach(s -> sequenceIds.add(s.id()));
-    catalog.functions().stream()
-        .filter(f -> in(schema, f.name()))
-        .forEach(f -> functionIds.add(f.id()));
-  }
-
-  private List<QualifiedName> collations() {
-    return scope.catalog().collations().keySet().stream()
-        .filter(name -> emptied.contains(name.schema()))
-        .toList();
-  }
-
-  private static boolean in(String schema, QualifiedName name) {
-    return name.schema().equals(schema);
-  }
-
-  /** The changes; 2BP01 at {@code place} when something is needed and there is no CASCADE. */
-  public List<CatalogChange> changes(SqlNode place) {
-    if (!cascade && !emptied.isEmpty()) {
-      requireEmptySchemas(place);
+    Stream.of(
+            catalog.types(),
+            catalog.tables(),
+            catalog.views(),
+            catalog.graphs(),
+            catalog.sequences())
+        .forEach(all -> Catalog.inSchema(all, schema).values().forEach(this::add));
+    catalog.functionsIn(schema).forEach(this::add);
+    Catalog.inSchema(catalog.collations(), schema).values().forEach(this::add);
+    if (!open.isEmpty()) {
+      open.addFirst(() -> requireCascade("schema " + schema, "the objects in it"));
     }
-    dropHeirs(place);
-    dropGraphsOfTables(place);
-    List<CatalogChange> calling = dropCallers(place);
-    dropViews(place);
-    dropForeignKeys(place);
+  }
+
+  /**
+   * A command that drops the dependent columns and then plans the statement again; null without
+   * such columns.
+   */
+  public @Nullable Command afterColumns(Statement statement, Function<DdlScope, Command> again) {
+    close(statement);
+    return columns.isEmpty()
+        ? null
+        : scope.inStages(
+            statement.title(), Stream.concat(columns.values().stream(), Stream.of(again)).toList());
+  }
+
+  /** The changes; 2BP01 at {@code at} when something is needed and there is no CASCADE. */
+  public List<CatalogChange> changes(SqlNode at) {
+    close(at);
+    if (!columns.isEmpty()) {
+      throw StatementErrors.at(
+          at,
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          columns.keySet().iterator().next() + " depends on what is dropped",
+          "drop that first");
+    }
+    List.copyOf(altered.values()).forEach(draft -> dropKeylessForeignKeys(at, draft));
     freeHiddenColumns();
-    Set<CatalogChange> policies = new LinkedHashSet<>(policyDrops(place));
-    policies.addAll(calling);
-    List<CatalogChange> changes = new ArrayList<>(policies);
-    views.forEach(view -> changes.add(new CatalogChange.DropView(view.id())));
-    graphs.forEach(graph -> changes.add(new CatalogChange.DropGraph(graph.id())));
+    List<CatalogChange> changes = new ArrayList<>(parts);
+    dropped(ViewDefinition.class)
+        .forEach(view -> changes.add(new CatalogChange.DropView(view.id())));
+    dropped(PropertyGraphDefinition.class)
+        .forEach(graph -> changes.add(new CatalogChange.DropGraph(graph.id())));
     indexIds.forEach(id -> changes.add(new CatalogChange.DropIndex(id)));
     altered.values().stream()
         .map(TableDraft::definition)
-        .filter(table -> !table.equals(scope.catalog().table(table.id())))
+        .filter(table -> !table.equals(catalog.table(table.id())))
         .forEach(table -> changes.add(new CatalogChange.AlterTable(table)));
-    tables.keySet().forEach(id -> changes.add(new CatalogChange.DropTable(id)));
-    sequenceIds.forEach(id -> changes.add(new CatalogChange.DropSequence(id)));
-    // A type is younger than those that it was created with.
-    typeIds.stream()
-        .sorted(Comparator.reverseOrder())
+    domains.values().forEach(domain -> changes.add(new CatalogChange.PutType(domain)));
+    dropped(TableDefinition.class)
+        .forEach(table -> changes.add(new CatalogChange.DropTable(table.id())));
+    dropped(SequenceDefinition.class)
+        .filter(each -> !objects.containsKey(each.ownerTableId()))
+        .forEach(each -> changes.add(new CatalogChange.DropSequence(each.id())));
+    dropped(TypeDefinition.class)
+        .flatMap(this::afterUsers)
+        .distinct()
         .forEach(id -> changes.add(new CatalogChange.DropType(id)));
-    for (TriggerDefinition trigger : scope.catalog().triggers()) {
-      if (functionIds.contains(trigger.functionId())
-          && !tables.containsKey(trigger.tableId())
-          && !changes.contains(new CatalogChange.DropView(trigger.tableId()))) {
-        requireCascade(place, "trigger " + trigger.name());
-        changes.add(new CatalogChange.DropTrigger(trigger.id()));
-      }
-    }
-    functionIds.forEach(id -> changes.add(new CatalogChange.DropFunction(id)));
-    collations().forEach(name -> changes.add(new CatalogChange.DropCollation(name)));
+    dropped(FunctionDefinition.class)
+        .forEach(function -> changes.add(new CatalogChange.DropFunction(function.id())));
+    collations.forEach(name -> changes.add(new CatalogChange.DropCollation(name)));
     schemas.forEach(schema -> changes.add(new CatalogChange.DropSchema(schema)));
     return changes;
   }
 
-  /**
-   * Takes along the views, checks and defaults that call a dropped function.
-   *
-   * @return the drops of the policies that call one
-   */
-  private List<CatalogChange> dropCallers(SqlNode place) {
-    List<CatalogChange> drops = new ArrayList<>();
-    if (functionIds.isEmpty()) {
-      return drops;
+  private <T> Stream<T> dropped(Class<T> kind) {
+    return objects.values().stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  private Stream<Long> afterUsers(TypeDefinition type) {
+    return Stream.concat(
+        catalog.typesUsing(type.id()).stream().flatMap(this::afterUsers), Stream.of(type.id()));
+  }
+
+  private void close(SqlNode at) {
+    place = at;
+    while (!open.isEmpty()) {
+      open.pop().run();
     }
-    for (FunctionDefinition function : scope.catalog().functions()) {
-      if (function.traits().aggregate() instanceof AggregateDefinition aggregate
-          && aggregate.steps().stream().anyMatch(step -> functionIds.contains(step.functionId()))
-          && functionIds.add(function.id())) {
-        requireCascade(place, "aggregate " + function.name());
-      }
-    }
-    for (ViewDefinition view : dependencies.viewsCalling(functionIds)) {
-      if (addView(view)) {
-        requireCascade(place, "view " + view.name());
-      }
-    }
-    for (TableDefinition table : scope.catalog().tables().values()) {
-      if (tables.containsKey(table.id())) {
-        continue;
-      }
-      Predicate<@Nullable String> calls = sql -> dependencies.calls(table, sql, functionIds);
-      for (RowPolicy policy : scope.catalog().rowPolicies().of(table.id())) {
-        if (calls.test(policy.using()) || calls.test(policy.check())) {
-          requireCascade(place, "policy " + policy.name() + " of table " + table.name());
-          drops.add(new CatalogChange.DropPolicy(table.id(), policy.name()));
+  }
+
+  /** Drops the definition that a text is a part of. */
+  private void drop(StoredText text) {
+    long id = text.ownerId();
+    SchemaMember owner = text.owner(catalog);
+    Predicate<CheckDefinition> stays = check -> !check.sql().equals(text.sql());
+    switch (text.kind()) {
+      case VIEW,
+          MATERIALIZED_VIEW,
+          CONTINUOUS_AGGREGATE,
+          PARTITION_KEY,
+          PARTITION_BOUND,
+          DOMAIN_DEFAULT,
+          SIGNATURE,
+          PARAMETER_DEFAULT,
+          BODY ->
+          add(owner);
+      case PROPERTY -> add(requireNonNull(catalog.graph(text.partId())));
+      case POLICY -> parts.add(new CatalogChange.DropPolicy(id, text.part()));
+      case TIER_POLICY -> parts.add(new CatalogChange.DropTierPolicy(id, text.part()));
+      case TRIGGER -> parts.add(new CatalogChange.DropTrigger(text.partId()));
+      case GENERATED -> columns.put(text.title(catalog), columnDrop(id, text.part()));
+      case DEFAULT ->
+          draft((TableDefinition) owner)
+              .columns
+              .replaceAll(column ->
+                  column.id() == text.partId() ? ColumnChanges.defaulted(column, null) : column);
+      case INDEX -> dropIndexesOn((TableDefinition) owner, text.part());
+      case CHECK -> {
+        TableDraft draft = draft((TableDefinition) owner);
+        draft.checks.removeIf(stays.negate());
+        if (draft.partitioning != null) {
+          draft.partitioning =
+              draft.partitioning.map(each ->
+                  each.withConstraints(
+                      each.checks().stream().filter(stays).toList(), each.notNull()));
         }
       }
-      dropCallsOfColumns(place, table, calls);
-    }
-    return drops;
-  }
-
-  private void dropCallsOfColumns(
-      SqlNode place, TableDefinition table, Predicate<@Nullable String> calls) {
-    for (CheckDefinition check : table.checks()) {
-      if (calls.test(check.sql())) {
-        requireCascade(place, "constraint " + check.name() + " of table " + table.name());
-        draft(table).checks.remove(check);
-      }
-    }
-    for (int i = 0; i < table.columns().size(); i++) {
-      ColumnDefinition column = table.columns().get(i);
-      if (calls.test(column.generationSql())) {
-        throw StatementErrors.at(
-            place,
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "the function computes "
-                + (column.isHidden() ? "an index" : "column " + column.name())
-                + " of table "
-                + table.name(),
-            "drop that first");
-      }
-      if (calls.test(column.defaultSql())) {
-        requireCascade(
-            place, "the default of column " + column.name() + " of table " + table.name());
-        draft(table).columns.set(i, ColumnChanges.defaulted(column, null));
+      case DOMAIN_CHECK -> {
+        TypeDefinition domain = domains.getOrDefault(id, (TypeDefinition) owner);
+        domains.put(
+            id,
+            domain.with(
+                domain.nullable(),
+                domain.defaultSql(),
+                domain.checks().stream().filter(stays).toList()));
       }
     }
   }
 
-  private void requireCascade(SqlNode place, String user) {
+  private void dropIndexesOn(TableDefinition table, String hiddenColumn) {
+    int ordinal = table.columnOrdinal(hiddenColumn);
+    catalog.indexesOf(table.id()).stream()
+        .filter(index -> index.columns().contains(ordinal))
+        .forEach(this::add);
+    catalog.vectorIndexesOf(table.id()).stream()
+        .filter(index -> index.column() == ordinal)
+        .forEach(this::add);
+    indexed.computeIfAbsent(table.id(), _ -> new HashSet<>()).add(ordinal);
+  }
+
+  /** Drops what holds the id of an object outside of any text. */
+  private void addUsers(SchemaMember object) {
+    long id = object.id();
+    catalog.heirsOf(id).forEach(heir -> cascade(object, heir));
+    catalog.graphsOf(id).forEach(graph -> cascade(object, graph));
+    // Foreign keys go first, so that the tables can go in any order.
+    for (TableDefinition child : scope.referring(id)) {
+      if (!objects.containsKey(child.id())) {
+        requireCascade(title(object), "a foreign key of " + title(child));
+      }
+      draft(child).foreignKeys.removeIf(key -> key.referencedTableId() == id);
+    }
+    for (TriggerDefinition trigger : catalog.triggersCalling(id)) {
+      if (!objects.containsKey(trigger.tableId())) {
+        requireCascade(title(object), "trigger " + trigger.name());
+        add(trigger);
+      }
+    }
+    catalog.aggregatesCalling(id).forEach(aggregate -> cascade(object, aggregate));
+    if (object instanceof TypeDefinition type) {
+      addColumnsOf(type);
+    } else if (object instanceof SequenceDefinition sequence) {
+      catalog.tablesDrawingFrom(id).stream()
+          .filter(table -> !objects.containsKey(table.id()))
+          .forEach(
+              table -> draft(table).columns.replaceAll(column -> without(sequence, column, table)));
+    }
+  }
+
+  /** A SERIAL column loses its default; an identity column refuses. */
+  private ColumnDefinition without(
+      SequenceDefinition sequence, ColumnDefinition column, TableDefinition table) {
+    if (column.sequenceId() != sequence.id()) {
+      return column;
+    }
+    if (column.identity().isDeclared()) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "sequence \"%s\" feeds an identity column of table \"%s\""
+              .formatted(sequence.name().name(), table.name().name()),
+          "drop the column");
+    }
+    requireCascade(title(sequence), "the default of column " + column.name());
+    return ColumnChanges.identified(column, IdentityKind.NONE, 0);
+  }
+
+  private void addColumnsOf(TypeDefinition type) {
+    long id = type.id();
+    catalog.tablesOfType(id).forEach(table -> cascade(type, table));
+    for (TableDefinition table : catalog.tablesUsing(id)) {
+      if (table.query() != null
+          || (table.partitioning() != null
+              && table.columns().stream()
+                  .anyMatch(
+                      column -> column.uses(id) && PartitionKeys.reads(table, column, scope)))) {
+        cascade(type, table);
+      }
+      table.visibleColumns().stream()
+          .filter(column -> column.uses(id) && isDirect(column.type(), column.domainId(), id))
+          .forEach(column ->
+              addColumn(type, table, column.name(), columnDrop(table.id(), column.name())));
+    }
+    for (TypeDefinition other : catalog.typesUsing(id)) {
+      if (other.isDomain() && isDirect(other.type(), other.baseId(), id)) {
+        cascade(type, other);
+      } else if (!other.isDomain()) {
+        requireNonNull(other.type().row()).fields().stream()
+            .filter(field -> isDirect(field.type(), field.domainId(), id))
+            .forEach(field ->
+                addColumn(
+                    type,
+                    other,
+                    field.name(),
+                    now ->
+                        new CompositePlanner(now)
+                            .alter(
+                                new AlterAttributes(
+                                    SqlParserPos.ZERO,
+                                    Trees.name(other.name()),
+                                    SqlNodeList.of(cascading(field.name())),
+                                    true))));
+      }
+    }
+  }
+
+  /**
+   * Whether values or their elements are of a type. A composite value only loses the field of that
+   * type.
+   */
+  private static boolean isDirect(DataType type, long domainId, long id) {
+    return domainId == id
+        || type.definedId() == id
+        || (type.component() != null && isDirect(type.component(), 0, id));
+  }
+
+  private void addColumn(
+      TypeDefinition type, SchemaMember owner, String name, Function<DdlScope, Command> drop) {
+    if (!objects.containsKey(owner.id())) {
+      String column = "column " + name + " of " + title(owner);
+      requireCascade(title(type), column);
+      columns.put(column, drop);
+    }
+  }
+
+  /** The stage that drops a column with its dependents, unless an earlier stage has. */
+  static Function<DdlScope, Command> columnDrop(long tableId, String column) {
+    return now ->
+        now.catalog().table(tableId) instanceof TableDefinition table
+                && table.columnOrdinal(column) >= 0
+            ? new InheritedAlteration(now, table, cascading(column), false).passedOn()
+            : DdlScope.changed("ALTER TABLE", List.of());
+  }
+
+  private static DropColumn cascading(String column) {
+    return new DropColumn(SqlParserPos.ZERO, Trees.name(column), true, true);
+  }
+
+  private void cascade(SchemaMember dropped, SchemaMember dependent) {
+    if (!objects.containsKey(dependent.id())) {
+      requireCascade(title(dropped), title(dependent));
+      add(dependent);
+    }
+  }
+
+  private void requireCascade(String what, String by) {
     if (!cascade) {
-      throw needed(place, "the function", user);
+      throw needed(place, what, by);
     }
   }
 
-  /** Takes a view or a materialized view away; false when it is taken already. */
-  private boolean addView(ViewDefinition view) {
-    TableDefinition materialized = scope.catalog().table(view.id());
-    return materialized == null
-        ? views.add(view)
-        : tables.put(materialized.id(), materialized) == null;
+  private static String title(SchemaMember object) {
+    return switch (object) {
+          case TableDefinition _ -> "table ";
+          case ViewDefinition _ -> "view ";
+          case SequenceDefinition _ -> "sequence ";
+          case TypeDefinition _ -> "type ";
+          case FunctionDefinition function ->
+              function.traits().aggregate() == null ? "function " : "aggregate ";
+          default -> "property graph ";
+        }
+        + object.name();
   }
 
   /** What only dropped indexes kept is kept no longer. */
   private void freeHiddenColumns() {
     for (Map.Entry<Long, Set<Integer>> columns : indexed.entrySet()) {
       TableDefinition table = scope.catalog().table(columns.getKey());
-      if (table == null || tables.containsKey(table.id())) {
+      if (table == null || objects.containsKey(table.id())) {
         continue;
       }
       for (int ordinal : columns.getValue()) {
@@ -347,96 +493,16 @@ public final class DropSet {
     }
   }
 
-  /** The policies of other tables whose subqueries read what is dropped. */
-  private List<CatalogChange> policyDrops(SqlNode place) {
-    List<QualifiedName> relations = new ArrayList<>();
-    tables.values().forEach(table -> relations.add(table.name()));
-    views.forEach(view -> relations.add(view.name()));
-    graphs.forEach(graph -> relations.add(graph.name()));
-    List<CatalogChange> drops = new ArrayList<>();
-    for (RowPolicy policy : new PolicyTexts(scope).reading(relations)) {
-      if (!tables.containsKey(policy.tableId())) {
-        if (!cascade) {
-          throw needed(place, relations.getFirst().toString(), "policy " + policy.name());
-        }
-        drops.add(new CatalogChange.DropPolicy(policy.tableId(), policy.name()));
-      }
-    }
-    return drops;
-  }
-
-  private void requireEmptySchemas(SqlNode place) {
-    if (!tables.isEmpty()
-        || !views.isEmpty()
-        || !graphs.isEmpty()
-        || !sequenceIds.isEmpty()
-        || !functionIds.isEmpty()
-        || !typeIds.isEmpty()
-        || !collations().isEmpty()) {
-      throw needed(place, "schema " + String.join(", ", emptied), "the objects in it");
-    }
-  }
-
-  private void dropHeirs(SqlNode place) {
-    for (TableDefinition table : List.copyOf(tables.values())) {
-      for (TableDefinition heir : new Inheritance(scope.catalog()).family(table)) {
-        if (tables.putIfAbsent(heir.id(), heir) == null && !cascade) {
-          throw needed(place, "table " + table.name(), "table " + heir.name());
-        }
-      }
-    }
-  }
-
-  private void dropGraphsOfTables(SqlNode place) {
-    for (TableDefinition table : tables.values()) {
-      for (PropertyGraphDefinition graph : dependencies.graphsOn(table.id())) {
-        if (graphs.add(graph) && !cascade) {
-          throw needed(place, "table " + table.name(), "property graph " + graph.name());
-        }
-      }
-    }
-  }
-
-  private void dropViews(SqlNode place) {
-    List<QualifiedName> relations = new ArrayList<>();
-    tables.values().forEach(table -> relations.add(table.name()));
-    views.forEach(view -> relations.add(view.name()));
-    graphs.forEach(graph -> relations.add(graph.name()));
-    if (relations.isEmpty()) {
-      return;
-    }
-    for (ViewDefinition view : dependencies.viewsOn(relations)) {
-      if (addView(view) && !cascade) {
-        throw needed(place, relations.getFirst().toString(), "view " + view.name());
-      }
-    }
-  }
-
-  /** Foreign keys to dropped tables go first, so that the tables can go in any order. */
-  private void dropForeignKeys(SqlNode place) {
-    for (TableDefinition table : tables.values()) {
-      for (TableDefinition other : dependencies.referring(table.id())) {
-        if (!cascade && !tables.containsKey(other.id())) {
-          throw needed(place, "table " + table.name(), "a foreign key of table " + other.name());
-        }
-        draft(other).foreignKeys.removeIf(key -> key.referencedTableId() == table.id());
-      }
-    }
-    for (TableDraft draft : List.copyOf(altered.values())) {
-      dropKeylessForeignKeys(place, draft);
-    }
-  }
-
   /** Foreign keys that refer to the key of a dropped unique index. */
   private void dropKeylessForeignKeys(SqlNode place, TableDraft draft) {
     TableDefinition before = scope.catalog().table(draft.id);
     if (before == null || before.uniqueKeys().size() == draft.uniqueKeys.size()) {
       return;
     }
-    List<TableDefinition> referring = new ArrayList<>(dependencies.referring(draft.id));
+    List<TableDefinition> referring = new ArrayList<>(scope.referring(draft.id));
     referring.add(before);
     for (TableDefinition other : referring) {
-      for (var key : Dependencies.foreignKeys(other, draft.id).toList()) {
+      for (var key : other.foreignKeysTo(draft.id).toList()) {
         if (!isKey(draft, Set.copyOf(key.referencedColumns()))) {
           if (!cascade) {
             throw needed(place, "the index", "foreign key " + key.name() + " of " + other.name());

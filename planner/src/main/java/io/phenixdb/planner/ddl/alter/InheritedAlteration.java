@@ -304,7 +304,7 @@ public final class InheritedAlteration {
       TableDraft draft = new TableDraft(table);
       draft.checks.clear();
       new ConstraintPlanner(scope).add(draft, constraint, null);
-      var unused = LineagePlanner.has(constraint, table, draft.checks.getLast());
+      var unused = LineagePlanner.has(scope, constraint, table, draft.checks.getLast());
       mark(table, lineage -> lineage.withCheck(CatalogNames.last(written), false));
       return;
     }
@@ -321,7 +321,8 @@ public final class InheritedAlteration {
         now.inStages(
             TAG,
             parent.checks().stream()
-                .filter(check -> !check.noInherit() && !LineagePlanner.has(action, child, check))
+                .filter(
+                    check -> !check.noInherit() && !LineagePlanner.has(scope, action, child, check))
                 .<Function<DdlScope, Command>>map(check ->
                     later ->
                         passOn(

@@ -75,7 +75,12 @@ record OrdinalShift(int dropped) {
     return labels(graph, tableId).stream()
             .flatMap(label -> label.properties().stream())
             .anyMatch(property -> property.column() == dropped)
-        || graph.vertexTables().stream()
+        || isKey(graph, tableId);
+  }
+
+  /** Whether a graph uses the column as key or end point. */
+  boolean isKey(PropertyGraphDefinition graph, long tableId) {
+    return graph.vertexTables().stream()
             .anyMatch(vertex -> vertex.tableId() == tableId && hits(vertex.keyColumns()))
         || graph.edgeTables().stream()
             .anyMatch(edge ->

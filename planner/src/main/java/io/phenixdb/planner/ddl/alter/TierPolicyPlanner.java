@@ -29,7 +29,6 @@ import io.phenixdb.planner.ddl.table.TieringPlanner;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
-import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.tiering.TierRules;
 import io.phenixdb.storage.catalog.Catalog;
@@ -185,28 +184,6 @@ public final class TierPolicyPlanner {
         name,
         SqlState.UNDEFINED_OBJECT,
         "tier policy \"" + CatalogNames.last(name) + "\" does not exist");
-  }
-
-  /** The policies of a table whose conditions read a column. */
-  List<TierPolicy> naming(TableDefinition table, String column) {
-    return scope.catalog().tierPolicies().stream()
-        .filter(policy -> policy.tableId() == table.id())
-        .filter(policy -> policy.condition() != null && reads(policy.condition(), column))
-        .toList();
-  }
-
-  private static boolean reads(String condition, String column) {
-    boolean[] found = {false};
-    StoredSql.expression(condition)
-        .accept(
-            new SqlBasicVisitor<@Nullable Void>() {
-              @Override
-              public @Nullable Void visit(SqlIdentifier id) {
-                found[0] |= id.isSimple() && id.getSimple().equals(column);
-                return null;
-              }
-            });
-    return found[0];
   }
 
   /**

@@ -99,7 +99,8 @@ public final class AggregatePlanner {
             false,
             Map.of(),
             false,
-            aggregate));
+            aggregate,
+            false));
   }
 
   /** The function of a name that takes values of some types; 42883 if there is none. */
@@ -150,9 +151,11 @@ public final class AggregatePlanner {
         draft.parameters().stream().map(each -> Trees.nullOf(types.scalar(each.type()))).toList();
     SqlNode call = Trees.call(Trees.name(draft.name()), arguments);
     return scope
-        .ofDefinition(
-            scope.catalog().after(List.of(new CatalogChange.PutFunction(draft))),
-            scope.context().schema())
+        .in(
+            scope
+                .context()
+                .unrestrictedIn(
+                    scope.catalog().after(List.of(new CatalogChange.PutFunction(draft)))))
         .queries()
         .columns(Selects.of(SqlParserPos.ZERO, Trees.list(List.of(call)), null, null))
         .getFirst()

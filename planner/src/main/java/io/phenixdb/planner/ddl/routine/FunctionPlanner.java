@@ -12,10 +12,10 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
+import io.phenixdb.planner.routine.InterpretedCalls;
 import io.phenixdb.planner.routine.Polymorphism;
 import io.phenixdb.planner.routine.RoutineTypes;
 import io.phenixdb.planner.stored.StoredSql;
@@ -97,8 +97,21 @@ public final class FunctionPlanner {
             false,
             replaced == null ? null : replaced.comment(),
             new FunctionDefinition.Options(
-                clauses.procedure(), null, false, Map.of(), restricted, null));
+                clauses.procedure(),
+                null,
+                false,
+                Map.of(),
+                restricted,
+                null,
+                isBoundOnce(clauses)));
     return changed(plain.withTypes(this::resolved), clauses.traits());
+  }
+
+  private static boolean isBoundOnce(CreateFunction.Clauses clauses) {
+    return clauses.standardBody()
+        && !clauses.procedural()
+        && clauses.parameters().stream().noneMatch(each -> Polymorphism.is(each.type()))
+        && InterpretedCalls.isOneQuery(clauses.body());
   }
 
   /** A type as it is stored: one that is taken from a column does not follow that column. */
@@ -126,7 +139,8 @@ public final class FunctionPlanner {
             Objects.requireNonNullElse(traits.definer(), old.definer()),
             settings,
             old.restricted(),
-            old.aggregate()));
+            old.aggregate(),
+            old.standardBody()));
   }
 
   /**
@@ -223,12 +237,6 @@ public final class FunctionPlanner {
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists");
     }
-    new DependentTexts(scope)
-        .requireValid(
-            place,
-            "rename function " + old,
-            List.of(new CatalogChange.PutFunction(renamed)),
-            text -> DependentTexts.mentions(text.sql(), old));
     return renamed;
   }
 
@@ -239,6 +247,10 @@ public final class FunctionPlanner {
       if (function != null) {
         drops.add(function);
       }
+    }
+    if (drops.afterColumns(statement, now -> new FunctionPlanner(now).drop(statement, drop))
+        instanceof Command staged) {
+      return staged;
     }
     List<CatalogChange> changes = drops.changes(statement);
     return changes.isEmpty()

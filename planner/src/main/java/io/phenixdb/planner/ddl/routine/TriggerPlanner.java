@@ -3,13 +3,13 @@ package io.phenixdb.planner.ddl.routine;
 import io.phenixdb.parser.routine.CreateTrigger;
 import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.follow.StoredText;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.resolve.UserFunctionNames;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -147,19 +147,11 @@ public final class TriggerPlanner {
       throw StatementErrors.unsupported(place, "a partition has no TRUNCATE triggers", null);
     }
     if (table != null && trigger.condition() instanceof String condition) {
-      var unused =
-          scope
-              .queries()
-              .columns(
-                  new StoredText(
-                          "trigger " + trigger.name(),
-                          StoredText.Kind.TRIGGER,
-                          condition,
-                          table.name(),
-                          table.id(),
-                          table,
-                          null)
-                      .asQuery());
+      scope
+          .definitions()
+          .validate(
+              new StoredText(
+                  StoredText.Kind.TRIGGER, table.id(), trigger.id(), trigger.name(), condition));
     }
   }
 

@@ -1,20 +1,16 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.CreateCollation;
-import io.phenixdb.parser.ddl.DropStatement;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.planner.system.BuiltInCollations;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.SqlState;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +20,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
-/** Plans CREATE COLLATION and DROP COLLATION. */
+/** Plans CREATE COLLATION . */
 public final class CollationPlanner {
   private static final Set<String> OPTIONS =
       Set.of("locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");
@@ -95,31 +91,5 @@ public final class CollationPlanner {
               SqlState.INVALID_OBJECT_DEFINITION,
               "the provider of a collation is icu, libc or builtin");
     };
-  }
-
-  /** Plans DROP COLLATION. It is refused while a column or a definition has the collation. */
-  public Command drop(DropStatement statement) {
-    List<CatalogChange> changes = new ArrayList<>();
-    for (SqlNode node : statement.names()) {
-      SqlIdentifier name = (SqlIdentifier) node;
-      Collation collation = scope.names().find(name, scope.catalog().collations()::get);
-      if (collation != null) {
-        changes.add(new CatalogChange.DropCollation(collation.name()));
-        new DependentTexts(scope)
-            .requireValid(
-                name,
-                "drop collation " + collation.name(),
-                changes,
-                text -> DependentTexts.mentions(text.sql(), "COLLATE"));
-      } else if (!statement.ifExists()) {
-        throw StatementErrors.at(
-            name,
-            SqlState.UNDEFINED_OBJECT,
-            "collation \"" + CatalogNames.text(name) + "\" does not exist");
-      }
-    }
-    return changes.isEmpty()
-        ? DdlScope.skipped(statement.title(), "the collation does not exist")
-        : DdlScope.changed(statement.title(), changes);
   }
 }

@@ -11,6 +11,7 @@ import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.ddl.alter.TypePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.planner.ddl.scope.ObjectText;

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.parser.ddl.DropStatement;
+import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.DropSet;
 import io.phenixdb.planner.ddl.scope.DdlScope;
@@ -9,11 +10,13 @@ import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -52,13 +55,19 @@ public final class DropPlanner {
         case SCHEMA -> schema(drops, statement, name);
         case PROPERTY_GRAPH -> graph(drops, statement, name);
         case FOREIGN_TABLE -> foreignTable(drops, statement, name);
-        case SERVER, TYPE, DOMAIN, COLLATION, CONSTRAINT, TRIGGER, POLICY ->
+        case TYPE, DOMAIN -> type(drops, statement, name);
+        case COLLATION -> collation(drops, statement, name);
+        case SERVER, CONSTRAINT, TRIGGER, POLICY ->
             throw new IllegalStateException("another planner drops " + statement.object());
         case TIER -> tier(statement, name);
         case COLUMN ->
             throw StatementErrors.at(
                 name, SqlState.SYNTAX_ERROR, "write ALTER TABLE ... DROP COLUMN");
       }
+    }
+    if (drops.afterColumns(statement, now -> new DropPlanner(now).plan(statement))
+        instanceof Command staged) {
+      return staged;
     }
     return Partitions.dropping(
         statement,
@@ -67,6 +76,30 @@ public final class DropPlanner {
             Stream.concat(drops.changes(statement).stream(), tiers.stream()).toList(),
             notices.isEmpty() ? null : String.join("; ", notices)),
         scope);
+  }
+
+  private void type(DropSet drops, DropStatement statement, SqlIdentifier name) {
+    TypeDefinition type = scope.names().findType(name);
+    if (type == null) {
+      absent(statement, name, SqlState.UNDEFINED_OBJECT);
+    } else if (statement.object() == SchemaObject.DOMAIN && !type.isDomain()) {
+      throw StatementErrors.at(
+          name,
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + type.name().name() + "\" is not a domain",
+          "write DROP TYPE");
+    } else {
+      drops.add(type);
+    }
+  }
+
+  private void collation(DropSet drops, DropStatement statement, SqlIdentifier name) {
+    if (scope.names().find(name, scope.catalog().collations()::get)
+        instanceof Collation collation) {
+      drops.add(collation);
+    } else {
+      absent(statement, name, SqlState.UNDEFINED_OBJECT);
+    }
   }
 
   private void tier(DropStatement statement, SqlIdentifier name) {
@@ -143,7 +176,7 @@ public final class DropPlanner {
     if (sequence == null) {
       absent(statement, name, SqlState.UNDEFINED_OBJECT);
     } else {
-      drops.add(name, sequence);
+      drops.add(sequence);
     }
   }
 
@@ -167,7 +200,14 @@ public final class DropPlanner {
   /** A key's name is no index's: its constraint is to be dropped. */
   private void refuseKey(SqlIdentifier name) {
     String last = CatalogNames.last(name);
-    for (TableDefinition table : scope.catalog().tables().values()) {
+    for (TableDefinition table :
+        (name.isSimple()
+                ? scope.context().searchPath()
+                : List.of(scope.context().schemaNamed(name.names.get(name.names.size() - 2))))
+            .stream()
+                .flatMap(
+                    schema -> Catalog.inSchema(scope.catalog().tables(), schema).values().stream())
+                .toList()) {
       if (scope.catalog().hasIndex(table, last) && scope.catalog().hasConstraint(table, last)) {
         throw StatementErrors.at(
             name,

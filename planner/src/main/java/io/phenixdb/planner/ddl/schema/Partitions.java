@@ -2,7 +2,6 @@ package io.phenixdb.planner.ddl.schema;
 
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.ddl.table.PartitionedRelation;
@@ -73,7 +72,8 @@ public final class Partitions {
    */
   static Command.SomeRows rows(SqlNode place, TableDefinition table, long viewId, DdlScope scope) {
     for (TableDefinition other : scope.catalog().childrenOf(table.id())) {
-      if (Dependencies.foreignKeys(other, table.id())
+      if (other
+          .foreignKeysTo(table.id())
           .anyMatch(key ->
               key.onDelete() != ForeignKeyDefinition.ReferentialAction.NO_ACTION
                   && key.onDelete() != ForeignKeyDefinition.ReferentialAction.RESTRICT)) {

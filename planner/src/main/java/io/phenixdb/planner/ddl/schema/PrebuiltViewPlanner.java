@@ -8,7 +8,6 @@ import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.ddl.scope.KeyTypes;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.ddl.table.TableDraft;
@@ -48,7 +47,7 @@ final class PrebuiltViewPlanner {
     TableDefinition table = scope.names().table(clauses.name());
     requirePlain(clauses.name(), table);
     StoredQuery query = StoredQuery.of(clauses, scope);
-    new ViewPlanner(scope).requireNoCycle(clauses.name(), table.name(), query.relations());
+    new ViewPlanner(scope).requireNoCycle(clauses.name(), table.name(), query.objects());
     ContinuousRefresh refresh = clauses.refresh();
     requireColumns(clauses.name(), table, query.columns(), refresh != null);
     TableDraft draft = new TableDraft(table);
@@ -87,7 +86,7 @@ final class PrebuiltViewPlanner {
                     column.isHidden()
                         || (!column.isGenerated() && column.identity() == IdentityKind.NONE))
             && scope.catalog().triggersOf(table.id()).isEmpty()
-            && new Dependencies(scope).referring(table.id()).isEmpty()
+            && scope.referring(table.id()).isEmpty()
             && !table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
     if (!plain) {
       throw StatementErrors.at(

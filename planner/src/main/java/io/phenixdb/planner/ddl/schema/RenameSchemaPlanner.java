@@ -3,10 +3,9 @@ package io.phenixdb.planner.ddl.schema;
 import io.phenixdb.parser.ddl.RenameSchema;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.IndexRenewal;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.follow.SchemaRenaming;
-import io.phenixdb.planner.ddl.follow.StoredTexts;
+import io.phenixdb.planner.ddl.alter.TypePlanner;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.access.AccessControl;
@@ -14,7 +13,6 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Comment;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -27,9 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Plans ALTER SCHEMA ... RENAME: creates the new schema, moves every object there, rewrites the
- * stored texts and drops the old schema. Objects keep their ids; indexes are built again. Used
- * once.
+ * Plans ALTER SCHEMA ... RENAME: creates the new schema, moves every object there and drops the old
+ * schema. Objects keep their ids; indexes are built again. Used once.
  */
 public final class RenameSchemaPlanner {
   private final DdlScope scope;
@@ -52,20 +49,19 @@ public final class RenameSchemaPlanner {
   public Command plan() {
     requireMovable();
     SchemaPlanner.requireFree(statement.newName(), scope);
-    SchemaRenaming renaming = new SchemaRenaming(oldName, newName);
+
     changes.add(new CatalogChange.CreateSchema(newName));
     moveTypes();
     moveRelations();
-    moveFunctions(renaming);
+    catalog
+        .functionsIn(oldName)
+        .forEach(
+            each -> changes.add(new CatalogChange.PutFunction(each.named(moved(each.name())))));
     moveAccess();
-    changes.addAll(StoredTexts.rewritten(catalog.after(changes), renaming::in, scope::newId));
-    DependentTexts dependents = new DependentTexts(scope);
-    changes.addAll(dependents.derived(changes));
+
     changes.add(new CatalogChange.DropSchema(oldName));
-    dependents.requireValid(
-        statement, "rename schema " + oldName, changes, text -> renaming.concerns(text.sql()));
     return new Command.ChangeCatalog(
-        statement.title(), changes, dependents.functionWarning(oldName, _ -> true));
+        statement.title(), changes, FunctionBodies.warning(scope.catalog(), oldName, _ -> true));
   }
 
   private void requireMovable() {
@@ -81,9 +77,7 @@ public final class RenameSchemaPlanner {
         Stream.of(
                 catalog.graphs().keySet().stream(),
                 catalog.collations().keySet().stream(),
-                catalog.tables().values().stream()
-                    .filter(table -> table.continuous() != null)
-                    .map(TableDefinition::name))
+                catalog.continuousAggregates().stream().map(TableDefinition::name))
             .flatMap(names -> names)
             .filter(this::moves)
             .findFirst();
@@ -105,38 +99,21 @@ public final class RenameSchemaPlanner {
 
   /** Each type is read anew, because it holds copies of the types of its fields. */
   private void moveTypes() {
-    for (TypeDefinition type : catalog.types().values()) {
-      if (moves(type.name())) {
-        TypeDefinition current = Objects.requireNonNull(catalog.after(changes).type(type.id()));
-        changes.add(new CatalogChange.PutType(TypePlanner.named(current, moved(type.name()))));
-      }
+    for (TypeDefinition type : Catalog.inSchema(catalog.types(), oldName).values()) {
+      TypeDefinition current = Objects.requireNonNull(catalog.after(changes).type(type.id()));
+      changes.add(new CatalogChange.PutType(TypePlanner.named(current, moved(type.name()))));
     }
   }
 
   private void moveRelations() {
-    for (TableDefinition table : catalog.tables().values()) {
-      if (moves(table.name())) {
-        changes.addAll(new IndexRenewal(scope).moved(table, newName));
-      }
+    for (TableDefinition table : Catalog.inSchema(catalog.tables(), oldName).values()) {
+      changes.addAll(new IndexRenewal(scope).moved(table, newName));
     }
-    for (SequenceDefinition sequence : catalog.sequences().values()) {
-      if (moves(sequence.name())) {
-        changes.add(new CatalogChange.AlterSequence(sequence.named(moved(sequence.name()))));
-      }
+    for (SequenceDefinition sequence : Catalog.inSchema(catalog.sequences(), oldName).values()) {
+      changes.add(new CatalogChange.AlterSequence(sequence.named(moved(sequence.name()))));
     }
-    for (ViewDefinition view : catalog.views().values()) {
-      if (moves(view.name())) {
-        changes.add(new CatalogChange.CreateView(view.with(moved(view.name()), view.sql()), true));
-      }
-    }
-  }
-
-  private void moveFunctions(SchemaRenaming renaming) {
-    for (FunctionDefinition old : catalog.functions()) {
-      FunctionDefinition function = old.named(moved(old.name())).withTypes(renaming::inType);
-      if (!function.equals(old)) {
-        changes.add(new CatalogChange.PutFunction(function));
-      }
+    for (ViewDefinition view : Catalog.inSchema(catalog.views(), oldName).values()) {
+      changes.add(new CatalogChange.CreateView(view.with(moved(view.name()), view.sql()), true));
     }
   }
 

@@ -4,19 +4,17 @@ import io.phenixdb.parser.ddl.CreateView;
 import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.alter.ViewOptions;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.error.StatementErrors;
-import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE VIEW. */
@@ -31,23 +29,32 @@ public final class ViewPlanner {
   /** Plans CREATE VIEW. */
   public Command plan(CreateView statement) {
     CreateView.Clauses clauses = statement.clauses();
+    if (clauses.ifNotExists()
+        && !clauses.temporary()
+        && scope.isRelation(scope.names().created(clauses.name()))) {
+      return skipped(statement, scope.names().created(clauses.name()));
+    }
+    StoredQuery query = StoredQuery.of(clauses.query(), scope);
     // A view cannot outlive what it reads.
-    boolean temporary = clauses.temporary() || readsTemporary(clauses.query());
+    boolean temporary =
+        clauses.temporary()
+            || query.objects().stream()
+                .anyMatch(each -> each.name().schema().equals(scope.context().temporarySchema()));
     QualifiedName name =
         temporary
             ? scope.names().createdTemporary(clauses.name())
             : scope.names().created(clauses.name());
     boolean replaces = clauses.orReplace() && scope.catalog().view(name) != null;
     if (clauses.ifNotExists() && scope.isRelation(name)) {
-      return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
+      return skipped(statement, name);
     }
     if (!replaces) {
       scope.requireFree(clauses.name(), name);
     }
-    StoredQuery query = StoredQuery.of(clauses.query(), scope);
+
     if (replaces) {
       Partitions.refuseAsView(clauses.name(), scope);
-      requireNoCycle(clauses.name(), name, query.relations());
+      requireNoCycle(clauses.name(), name, query.objects());
     }
     ViewDefinition view =
         ViewOptions.set(
@@ -75,23 +82,21 @@ public final class ViewPlanner {
         : ViewDefinition.CheckOption.valueOf(clauses.check().name());
   }
 
-  private boolean readsTemporary(SqlNode query) {
-    NameQualifier qualifier = new NameQualifier(scope.context());
-    SqlNode unused = qualifier.qualify(query);
-    return qualifier.found().stream()
-        .anyMatch(name -> name.schema().equals(scope.context().temporarySchema()));
-  }
-
   /** Refuses a view that would read itself, directly or not (42P17). */
-  void requireNoCycle(SqlIdentifier place, QualifiedName name, Set<QualifiedName> read) {
-    Set<QualifiedName> needing =
-        new Dependencies(scope)
-            .viewsOn(List.of(name)).stream().map(ViewDefinition::name).collect(Collectors.toSet());
-    if (read.contains(name) || read.stream().anyMatch(needing::contains)) {
+  void requireNoCycle(SqlIdentifier place, QualifiedName name, List<SchemaMember> read) {
+    Set<Long> needing =
+        scope
+            .definitions()
+            .withViews(Objects.requireNonNull(SchemaMember.relation(scope.catalog(), name)).id());
+    if (read.stream().map(SchemaMember::id).anyMatch(needing::contains)) {
       throw StatementErrors.at(
           place,
           SqlState.INVALID_OBJECT_DEFINITION,
           "view \"" + name.name() + "\" would read itself");
     }
+  }
+
+  private static Command skipped(CreateView statement, QualifiedName name) {
+    return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
   }
 }

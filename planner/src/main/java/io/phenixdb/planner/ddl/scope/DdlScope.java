@@ -2,6 +2,7 @@ package io.phenixdb.planner.ddl.scope;
 
 import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.definition.Definitions;
 import io.phenixdb.planner.error.PlanningErrors;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.query.QueryPlanning;
@@ -10,6 +11,7 @@ import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Function;
@@ -31,10 +33,19 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
     return new DdlScope(context, queries, new CatalogNames(context));
   }
 
-  /** The scope in which a stored definition is read: that of a catalog and a schema. */
-  public DdlScope ofDefinition(Catalog catalog, String schema) {
-    PlanningContext other = context.ofDefinition(catalog, schema);
+  /** The same in another context. */
+  public DdlScope in(PlanningContext other) {
     return of(other, queries.in(other));
+  }
+
+  /** The stored definitions and their dependencies. */
+  public Definitions definitions() {
+    return new Definitions(context, queries);
+  }
+
+  /** The other tables that have a foreign key to a table. */
+  public List<TableDefinition> referring(long tableId) {
+    return catalog().childrenOf(tableId).stream().filter(table -> table.id() != tableId).toList();
   }
 
   /** The catalog as the statement sees it. */

@@ -13,11 +13,11 @@ import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.resolve.NameQualifier;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.OnCommit;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,8 +140,13 @@ public final class CreateTablePlanner {
   }
 
   private Command fromQuery(CreateTable statement, QualifiedName name, SqlNode query) {
-    SqlNode qualified = new NameQualifier(scope.names(), scope.catalog()).qualify(query);
-    String queryText = CanonicalText.of(qualified);
+    // The query runs when the new table exists, which may hide a relation of the same name.
+    boolean hides =
+        scope
+                .context()
+                .find(List.of(name.name()), each -> SchemaMember.relation(scope.catalog(), each))
+            != null;
+    String queryText = CanonicalText.of(hides ? scope.definitions().qualified(query) : query);
     List<ResultColumn> results = scope.queries().columns(query);
     List<SqlIdentifier> names = statement.queryColumns();
     if (names.size() > results.size()) {

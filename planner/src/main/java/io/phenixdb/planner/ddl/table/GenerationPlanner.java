@@ -10,6 +10,7 @@ import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.resolve.UnqualifiedColumns;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.planner.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -123,7 +124,9 @@ public final class GenerationPlanner {
 
   /** An expression over a table's columns, in its own type. */
   public Expression expression(TableDefinition table, String sql) {
-    return scope.queries().expression(StoredSql.expression(sql), table, table.name().name());
+    return scope
+        .queries()
+        .expression(StoredExpression.of(table.id(), sql), table, table.name().name());
   }
 
   private static final class NoSubquery extends SqlBasicVisitor<@Nullable Void> {

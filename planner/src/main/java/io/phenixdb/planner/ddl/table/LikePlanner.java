@@ -6,6 +6,7 @@ import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.Naming;
 import io.phenixdb.storage.access.Privilege;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -150,6 +151,13 @@ final class LikePlanner {
    * @param after receives what must be created after the table
    */
   void addConstraints(List<CatalogChange> after) {
+    List<Binding> copies =
+        scope.catalog().dependencies().bindingsOf(model.id()).stream()
+            .map(each -> each.of(draft.id, each.sql()))
+            .toList();
+    if (!copies.isEmpty()) {
+      after.add(new CatalogChange.Bind(copies));
+    }
     if (like.includes(Part.CONSTRAINTS)) {
       for (CheckDefinition check : source.checks()) {
         String name = Naming.free(check.name(), draft::isConstraint);

@@ -161,7 +161,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   void addChecks(SqlNode place) {
     for (TableDefinition parent : new Inheritance(scope.catalog()).parents(draft.definition())) {
       for (CheckDefinition check : parent.checks()) {
-        if (!check.noInherit() && !has(place, draft.definition(), check)) {
+        if (!check.noInherit() && !has(scope, place, draft.definition(), check)) {
           draft.checks.add(check.withNotValid(false));
           draft.lineage = draft.lineage.withCheck(check.name(), true);
         }
@@ -172,11 +172,12 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   /**
    * Whether a table has a parent's check already; 42710 if it has another constraint of that name.
    */
-  public static boolean has(SqlNode place, TableDefinition table, CheckDefinition inherited) {
+  public static boolean has(
+      DdlScope scope, SqlNode place, TableDefinition table, CheckDefinition inherited) {
     CheckDefinition own = table.check(inherited.name());
     if (own == null
         ? new TableDraft(table).isConstraint(inherited.name())
-        : own.noInherit() || !own.sql().equals(inherited.sql())) {
+        : own.noInherit() || !scope.queries().areEquivalent(own.sql(), inherited.sql(), table)) {
       throw StatementErrors.at(
           place,
           SqlState.DUPLICATE_OBJECT,
@@ -263,7 +264,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
       }
     }
     for (CheckDefinition check : parent.checks()) {
-      if (!check.noInherit() && !has(name, table, check)) {
+      if (!check.noInherit() && !has(scope, name, table, check)) {
         throw mismatch(
             name, "table " + table.name() + " lacks constraint \"" + check.name() + "\"");
       }

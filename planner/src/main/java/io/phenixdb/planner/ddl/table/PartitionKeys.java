@@ -3,13 +3,12 @@ package io.phenixdb.planner.ddl.table;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.planner.ddl.scope.DdlScope;
-import io.phenixdb.planner.ddl.scope.Dependencies;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.expression.ColumnPositions;
 import io.phenixdb.planner.expression.Expression;
 import io.phenixdb.planner.expression.Immutability;
 import io.phenixdb.planner.resolve.CatalogNames;
-import io.phenixdb.planner.stored.StoredSql;
+import io.phenixdb.planner.stored.StoredExpression;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -103,19 +103,19 @@ public final class PartitionKeys {
     for (int id : partitioning.columnIds()) {
       types.add(
           id == Partitioning.EXPRESSION
-              ? scope.queries().typeOf(StoredSql.expression(expressions.next()), table)
+              ? scope.queries().typeOf(StoredExpression.of(table.id(), expressions.next()), table)
               : table.columns().get(table.ordinalOf(id)).type());
     }
     return types;
   }
 
   /** Whether the key of any level reads a column. */
-  public static boolean reads(Partitioning partitioning, ColumnDefinition column) {
-    return partitioning
+  public static boolean reads(TableDefinition table, ColumnDefinition column, DdlScope scope) {
+    return Objects.requireNonNull(table.partitioning())
         .levels()
         .anyMatch(level ->
             level.columnIds().contains(column.id())
                 || level.expressions().stream()
-                    .anyMatch(sql -> Dependencies.namesIn(sql).contains(column.name())));
+                    .anyMatch(sql -> scope.definitions().reads(table.id(), sql, column.name())));
   }
 }

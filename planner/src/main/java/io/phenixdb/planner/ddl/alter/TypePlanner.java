@@ -1,14 +1,11 @@
-package io.phenixdb.planner.ddl.schema;
+package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.AlterType;
 import io.phenixdb.parser.ddl.CreateEnum;
 import io.phenixdb.planner.access.AccessCheck;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
-import io.phenixdb.planner.ddl.follow.LabelRenaming;
-import io.phenixdb.planner.ddl.follow.StoredTexts;
-import io.phenixdb.planner.ddl.follow.TypeRenaming;
 import io.phenixdb.planner.ddl.scope.DdlScope;
+import io.phenixdb.planner.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.scope.Options;
 import io.phenixdb.planner.error.StatementErrors;
@@ -59,7 +56,7 @@ public final class TypePlanner {
   }
 
   /** Refuses a name that a type has already (42710). */
-  void requireFree(SqlNode place, QualifiedName name) {
+  public void requireFree(SqlNode place, QualifiedName name) {
     if (scope.catalog().type(name) != null) {
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_OBJECT, "type \"" + name.name() + "\" already exists");
@@ -121,13 +118,7 @@ public final class TypePlanner {
     }
     EnumType renamed =
         enumeration.renamed(position(enumeration, statement.subject(), label), added);
-    LabelRenaming renaming =
-        new LabelRenaming(scope, statement.subject(), enumeration, label, added);
-    return followed(
-        statement,
-        StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId),
-        TypeDefinition.of(type.name(), renamed),
-        label);
+    return renamed(statement, TypeDefinition.of(type.name(), renamed), label);
   }
 
   private Command rename(AlterType statement, TypeDefinition type) {
@@ -142,15 +133,11 @@ public final class TypePlanner {
     scope.names().requireOwnSchema(statement.subject(), name.schema());
     new AccessCheck(scope.context()).requireCreate(name.schema());
     requireFree(statement.subject(), name);
-    TypeRenaming renaming = new TypeRenaming(scope, type, name);
-    List<CatalogChange> texts =
-        new ArrayList<>(StoredTexts.rewritten(scope.catalog(), renaming::in, scope::newId));
-    texts.addAll(renaming.functions());
-    return followed(statement, texts, named(type, name), type.name().name());
+    return renamed(statement, named(type, name), type.name().name());
   }
 
   /** A type of any kind under another name. */
-  static TypeDefinition named(TypeDefinition type, QualifiedName name) {
+  public static TypeDefinition named(TypeDefinition type, QualifiedName name) {
     if (type.isDomain()) {
       return type.named(name);
     }
@@ -161,20 +148,11 @@ public final class TypePlanner {
             type.id(), name, Objects.requireNonNull(type.type().row()).fields());
   }
 
-  /** A renaming together with the changes of the texts that have the old name. */
-  private Command followed(
-      AlterType statement, List<CatalogChange> texts, TypeDefinition renamed, String oldName) {
-    List<CatalogChange> changes = new ArrayList<>(texts);
-    changes.add(new CatalogChange.PutType(renamed));
-    DependentTexts dependents = new DependentTexts(scope);
-    changes.addAll(dependents.derived(changes));
-    dependents.requireValid(
-        statement,
-        "rename \"" + oldName + "\"",
-        changes,
-        text -> DependentTexts.mentions(text.sql(), oldName));
+  private Command renamed(AlterType statement, TypeDefinition type, String oldName) {
     return new Command.ChangeCatalog(
-        statement.title(), changes, dependents.functionWarning(oldName, function -> true));
+        statement.title(),
+        List.of(new CatalogChange.PutType(type)),
+        FunctionBodies.warning(scope.catalog(), oldName, _ -> true));
   }
 
   private static int place(AlterType statement, EnumType enumeration, @Nullable SqlNode neighbour) {

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.ddl.schema;
+package io.phenixdb.planner.ddl.alter;
 
 import io.phenixdb.parser.ddl.AlterAttributes;
 import io.phenixdb.parser.ddl.ColumnDefinition;
@@ -8,16 +8,13 @@ import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.ddl.alter.InheritedAlteration;
-import io.phenixdb.planner.ddl.alter.StoredRowValues;
-import io.phenixdb.planner.ddl.follow.DependentTexts;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.error.StatementErrors;
 import io.phenixdb.planner.resolve.CatalogNames;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -32,6 +29,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 
 /** Plans composite types. */
 public final class CompositePlanner {
@@ -95,6 +93,22 @@ public final class CompositePlanner {
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + type.name().name() + "\" is not a composite type");
     }
+    if (statement.actions().size() > 1) {
+      // One by one, a dropped and an added attribute cannot be taken for a renamed one.
+      return scope.inStages(
+          statement.title(),
+          statement.actions().stream()
+              .<Function<DdlScope, Command>>map(action ->
+                  now ->
+                      new CompositePlanner(now)
+                          .alter(
+                              new AlterAttributes(
+                                  statement.getParserPosition(),
+                                  statement.name(),
+                                  SqlNodeList.of(action),
+                                  statement.cascade())))
+              .toList());
+    }
     List<RowType.Field> fields = new ArrayList<>(row.fields());
     statement.actions().forEach(action -> apply(fields, action));
     if (RowType.of(fields).types().stream().anyMatch(field -> field.uses(type.id()))) {
@@ -110,8 +124,19 @@ public final class CompositePlanner {
     }
     List<CatalogChange> changes =
         List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields)));
-    new DependentTexts(scope)
-        .requireValid(statement, "alter type " + type.name(), changes, _ -> true);
+    DropSet readers = new DropSet(scope, statement.cascade());
+    dropped(statement)
+        .forEach(field ->
+            readers.addDependents(
+                new Reference(type.id(), field), "attribute " + field, _ -> true));
+    List<CatalogChange> drops = readers.changes(statement);
+    if (!drops.isEmpty()) {
+      return scope.inStages(
+          statement.title(),
+          List.of(
+              _ -> DdlScope.changed(statement.title(), drops),
+              now -> new CompositePlanner(now).alter(statement)));
+    }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     boolean rewrites =
         statement.actions().stream()
@@ -123,10 +148,7 @@ public final class CompositePlanner {
     if (rewrites) {
       stages.addAll(stored.conversions());
     }
-    for (TableDefinition table : scope.catalog().tables().values()) {
-      if (Lineage.of(table).typeId() != type.id()) {
-        continue;
-      }
+    for (TableDefinition table : scope.catalog().tablesOfType(type.id())) {
       if (!statement.cascade()) {
         throw StatementErrors.at(
             statement,

@@ -1,0 +1,181 @@
+package io.phenixdb.executor.system.postgres;
+
+import io.phenixdb.planner.dump.DumpOrder;
+import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Lineage;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.catalog.StoredTexts;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.type.DataType;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of {@code pg_depend} for the dependency graph, and for parents, types and trigger
+ * functions. Used once.
+ */
+final class DefinitionDependencies {
+  private static final String CLASS = "pg_class";
+  private final CatalogObjects objects;
+  private final SchemaNames schemas;
+  private final CatalogRows rows;
+  private final Catalog catalog;
+  private final Map<Reference, Long> constraints = new HashMap<>();
+
+  /** A row of a system table, and the number of a column or 0. */
+  private record Address(String table, long oid, int column) {
+    Address(String table, long oid) {
+      this(table, oid, 0);
+    }
+  }
+
+  DefinitionDependencies(CatalogObjects objects, SchemaNames schemas, CatalogRows rows) {
+    this.objects = objects;
+    this.schemas = schemas;
+    this.rows = rows;
+    this.catalog = objects.catalog();
+    for (TableConstraint each : objects.constraints()) {
+      long owner =
+          each.table() == null ? each.domainOid() - ObjectIds.FIRST_OWN : each.table().id();
+      constraints.put(
+          each.kind() == TableConstraint.PRIMARY_KEY
+              ? Reference.toPrimaryKey(owner)
+              : new Reference(owner, each.name()),
+          each.oid());
+    }
+  }
+
+  void addAll() {
+    for (long ownerId : StoredTexts.owners(catalog)) {
+      Map<Address, Set<Reference>> uses = new LinkedHashMap<>();
+      for (StoredText text : StoredTexts.of(catalog, ownerId)) {
+        addresses(text)
+            .forEach(address ->
+                uses.computeIfAbsent(address, _ -> new TreeSet<>())
+                    .addAll(DumpOrder.references(text, catalog)));
+      }
+      uses.forEach((address, used) -> addUses(ownerId, address, used));
+    }
+    for (TableDefinition table : catalog.tables().values()) {
+      Address whole = new Address(CLASS, ObjectIds.of(table.id()));
+      Lineage.of(table).parentIds().forEach(parent -> add(whole, Reference.to(parent)));
+      add(whole, Reference.to(Lineage.of(table).typeId()));
+      table
+          .visibleColumns()
+          .forEach(column ->
+              add(
+                  address(new Reference(table.id(), column.name())),
+                  typeOf(column.type(), column.domainId())));
+    }
+    for (TypeDefinition type : catalog.types().values()) {
+      catalog
+          .typesUsing(type.id())
+          .forEach(user -> add(address(Reference.to(user.id())), Reference.to(type.id())));
+    }
+    for (TriggerDefinition trigger : catalog.triggers()) {
+      add(
+          new Address("pg_trigger", ObjectIds.of(trigger.id())),
+          Reference.to(trigger.functionId()));
+    }
+  }
+
+  /** As in PostgreSQL, a dependency on a column stands for that on its relation. */
+  private void addUses(long ownerId, Address dependent, Set<Reference> used) {
+    Set<Long> withColumns =
+        used.stream()
+            .filter(each -> !each.name().isEmpty())
+            .map(Reference::objectId)
+            .collect(Collectors.toSet());
+    for (Reference reference : used) {
+      // pg_dump knows that a part follows its table.
+      if (!(reference.name().isEmpty() && withColumns.contains(reference.objectId()))
+          && !(schemas.forDump() && reference.objectId() == ownerId)) {
+        add(dependent, reference);
+      }
+    }
+  }
+
+  private static Reference typeOf(DataType type, long domainId) {
+    return domainId == 0 && type.component() != null
+        ? typeOf(type.component(), 0)
+        : Reference.to(domainId == 0 ? type.definedId() : domainId);
+  }
+
+  private Stream<Address> addresses(StoredText text) {
+    long oid = ObjectIds.of(text.ownerId());
+    return switch (text.kind()) {
+      case VIEW, MATERIALIZED_VIEW, CONTINUOUS_AGGREGATE ->
+          Stream.of(new Address("pg_rewrite", ObjectIds.ruleOf(oid)));
+      case DEFAULT, GENERATED ->
+          Stream.of(new Address("pg_attrdef", ObjectIds.named(oid, text.part(), 0)));
+      case CHECK, DOMAIN_CHECK ->
+          Stream.ofNullable(constraints.get(new Reference(text.ownerId(), text.part())))
+              .map(each -> new Address("pg_constraint", each));
+      case INDEX ->
+          objects.indexesOf(text.ownerId()).stream()
+              .filter(index ->
+                  text.sql().equals(index.condition())
+                      || index.keys().stream().anyMatch(key -> key.id() == text.partId()))
+              .map(index -> new Address(CLASS, index.oid()));
+      case POLICY ->
+          Stream.of(new Address("pg_policy", ObjectIds.named(text.ownerId(), text.part(), 0)));
+      case TRIGGER -> Stream.of(new Address("pg_trigger", ObjectIds.of(text.partId())));
+      case PROPERTY -> Stream.of(new Address(CLASS, ObjectIds.of(text.partId())));
+      case TIER_POLICY -> Stream.empty();
+      case PARTITION_KEY, PARTITION_BOUND, DOMAIN_DEFAULT, SIGNATURE, PARAMETER_DEFAULT, BODY ->
+          Stream.ofNullable(address(Reference.to(text.ownerId())));
+    };
+  }
+
+  private @Nullable Address address(Reference reference) {
+    long oid = ObjectIds.of(reference.objectId());
+    if (reference.equals(Reference.toPrimaryKey(reference.objectId()))
+        && constraints.get(reference) instanceof Long key) {
+      return new Address("pg_constraint", key);
+    }
+    return switch (SchemaMember.of(catalog, reference.objectId())) {
+      case null -> null;
+      case FunctionDefinition _ -> new Address("pg_proc", oid);
+      case TypeDefinition _ -> new Address("pg_type", oid);
+      default ->
+          new Address(
+              CLASS,
+              oid,
+              objects.relation(oid) instanceof Relation relation
+                  ? relation.numberOf(reference.name())
+                  : 0);
+    };
+  }
+
+  private void add(@Nullable Address dependent, Reference reference) {
+    if (dependent != null && address(reference) instanceof Address used) {
+      rows.add(
+          "classid",
+          RelationRows.tableOid(dependent.table()),
+          "objid",
+          dependent.oid(),
+          "objsubid",
+          dependent.column(),
+          "refclassid",
+          RelationRows.tableOid(used.table()),
+          "refobjid",
+          used.oid(),
+          "refobjsubid",
+          used.column(),
+          "deptype",
+          'n');
+    }
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Binds stored definitions, writes the binder's findings into their texts, and finds the dependents
+ * of an object. Nothing here resolves a name itself.
+ */
+@NullMarked
+package io.phenixdb.planner.definition;
+
+import org.jspecify.annotations.NullMarked;

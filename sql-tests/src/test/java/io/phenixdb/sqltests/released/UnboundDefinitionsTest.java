@@ -1,0 +1,151 @@
+package io.phenixdb.sqltests.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ChangeRecord;
+import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.database.DatabaseFiles;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.json.RecordJson;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Definitions without bindings, as earlier releases store them. */
+class UnboundDefinitionsTest {
+  @TempDir Path folder;
+
+  @BeforeEach
+  void storeViewsWithoutBindings() throws SQLException {
+    run(
+        "",
+        "CREATE SCHEMA shop",
+        "CREATE TABLE shop.item (n INT)",
+        "INSERT INTO shop.item VALUES (1)",
+        "CREATE FUNCTION shop.kind(BIGINT) RETURNS TEXT RETURN 'wide'");
+    try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
+        Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
+      Map.of(
+              "plain",
+              "SELECT kind(n) FROM item",
+              "broken",
+              "SELECT gone(1)",
+              "dialect",
+              "SELECT CAST(CAST(n AS DOUBLE) AS TEXT) FROM item",
+              "zoned",
+              "SELECT CAST(CAST('2026-06-01' AS TIMESTAMPTZ) AS TEXT)")
+          .forEach((name, sql) ->
+              transaction.change(
+                  new CatalogChange.CreateView(
+                      new ViewDefinition(
+                          transaction.newObjectId(),
+                          new QualifiedName("shop", name),
+                          sql,
+                          List.of("v")),
+                      false)));
+      transaction.commit();
+    }
+  }
+
+  @Test
+  void theFirstOpeningBindsThem() throws SQLException {
+    assertEquals(
+        List.of("wide"),
+        run(
+            "",
+            "CREATE FUNCTION shop.kind(INT) RETURNS TEXT RETURN 'narrow'",
+            "SELECT v FROM shop.plain"));
+    assertEquals(
+        "2BP01",
+        assertThrows(SQLException.class, () -> run("", "DROP FUNCTION shop.kind(BIGINT)"))
+            .getSQLState());
+    assertEquals(
+        List.of("wide"),
+        run(
+            "",
+            "ALTER TABLE shop.item RENAME n TO m",
+            "ALTER SCHEMA shop RENAME TO store",
+            "SELECT v FROM store.plain"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";readOnly=true"})
+  void ambiguousOnesAnswerAsBeforeAndAreNamed(String options) throws SQLException {
+    assertEquals(
+        List.of("wide", "1.0", "1", "2026-06-01 00:00:00+09"),
+        run(
+            options,
+            "SELECT v FROM shop.plain",
+            "SELECT v FROM shop.dialect",
+            "SET catalog_names = postgresql",
+            "SELECT v FROM shop.dialect",
+            "SET TIME ZONE 'Asia/Tokyo'",
+            "SELECT v FROM shop.zoned"));
+    assertEquals(
+        List.of(
+            "view shop.broken is invalid",
+            "view shop.dialect is ambiguous",
+            "view shop.zoned is ambiguous"),
+        run(options, "CHECK DATABASE").stream()
+            .map(message -> message.replaceFirst("(:| \\().*", ""))
+            .toList());
+  }
+
+  /** A catalog change as release 7e9813f1 reads it. */
+  private record ReleasedRecord(CatalogChange change) {}
+
+  @Test
+  void anEarlierReleaseReadsBindingsAsAChangeWithoutEffect() {
+    CatalogChange bind =
+        new CatalogChange.Bind(
+            List.of(new Binding(1, "f()", Dialect.POSTGRESQL, List.of(Reference.to(2)))));
+    Object json = RecordJson.toJson(ChangeRecord.of(bind));
+    assertEquals(bind, RecordJson.fromJson(json, ChangeRecord.class, "test").content());
+    CatalogChange seen =
+        assertInstanceOf(
+            CatalogChange.PutComment.class,
+            RecordJson.fromJson(json, ReleasedRecord.class, "test").change());
+    assertEquals(
+        CatalogVersion.empty().contents(), CatalogVersion.empty().apply(seen, 0).contents());
+  }
+
+  /** Opens the database and returns the last column of all results. */
+  private List<String> run(String options, String... statements) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder + options);
+        Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        if (statement.execute(sql)) {
+          try (ResultSet rows = statement.getResultSet()) {
+            while (rows.next()) {
+              values.add(rows.getString(rows.getMetaData().getColumnCount()));
+            }
+          }
+        }
+      }
+    }
+    return values;
+  }
+}
