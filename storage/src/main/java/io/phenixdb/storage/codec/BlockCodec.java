@@ -116,7 +116,11 @@ public final class BlockCodec {
    */
   public static ColumnVector decode(ByteBuffer block, DataType type, int rows, Object source) {
     ByteReader in = new ByteReader(block, source);
-    return decodeRaw(type, rows, in.getByte() == 1 ? decompressed(in, source) : in);
+    try {
+      return decodeRaw(type, rows, in.getByte() == 1 ? decompressed(in, source) : in);
+    } catch (OutOfMemoryError e) {
+      throw in.tooLarge("the values");
+    }
   }
 
   private static byte[] compress(byte[] raw) {
@@ -273,8 +277,9 @@ public final class BlockCodec {
           if (start < 0 || start > end || end > elementRows) {
             throw in.corrupt("an array from element " + start + " to " + end);
           }
-          for (int i = (int) start; i < end; i++) {
-            elements.append(i, out.elements());
+          int count = in.fitting(end - start);
+          for (int i = 0; i < count; i++) {
+            elements.append((int) start + i, out.elements());
           }
           out.endArray();
         };

@@ -12,6 +12,9 @@ import java.nio.charset.StandardCharsets;
  * name of the source. Confined to one thread.
  */
 public final class ByteReader {
+  private static final long MAX_NUMBERS =
+      Math.min(Integer.MAX_VALUE - 8, Runtime.getRuntime().maxMemory() / (2 * Long.BYTES));
+
   private final ByteBuffer buffer;
   private final Object source;
   private final RangeCheck check;
@@ -121,6 +124,27 @@ public final class ByteReader {
       throw corrupt("count " + count + " is beyond the " + buffer.remaining() + " bytes left");
     }
     return (int) count;
+  }
+
+  /**
+   * Checks a count that the remaining bytes do not limit, because a run of any length takes only a
+   * few.
+   *
+   * @throws DatabaseException 53200 if the heap cannot hold so many numbers twice, as writing them
+   *     needed
+   */
+  public int fitting(long count) {
+    if (count > MAX_NUMBERS) {
+      throw tooLarge(count + " values");
+    }
+    return (int) count;
+  }
+
+  DatabaseException tooLarge(String what) {
+    return new DatabaseException(
+        SqlState.OUT_OF_MEMORY,
+        "the heap has no room for %s in %s; it is damaged, or needs a larger heap (-Xmx)"
+            .formatted(what, source));
   }
 
   /** Bytes as they are. */

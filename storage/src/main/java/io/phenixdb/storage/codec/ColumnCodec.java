@@ -69,7 +69,7 @@ public final class ColumnCodec {
           throw in.corrupt("vectors of dimension " + dimension + " instead of " + type);
         }
         yield new VectorColumn(
-            type, in.getFloats(Math.multiplyExact(size, dimension)), nulls, size);
+            type, in.getFloats(BytesBlocks.end((long) size * dimension, in)), nulls, size);
       }
       case BYTES -> {
         int[] offsets = readOffsets(size, in);
@@ -128,6 +128,9 @@ public final class ColumnCodec {
   }
 
   private static int[] readOffsets(int size, ByteReader in) {
+    if (size > in.remaining()) {
+      throw in.corrupt(size + " values in " + in.remaining() + " bytes");
+    }
     int[] offsets = new int[size + 1];
     for (int i = 0; i < size; i++) {
       long end = offsets[i] + in.getVarLong();

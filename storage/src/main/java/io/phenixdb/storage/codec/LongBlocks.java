@@ -145,14 +145,15 @@ final class LongBlocks {
     return switch (codec) {
       case PLAIN -> in.getLongs(count);
       case CONSTANT -> {
-        long[] values = new long[count];
-        Arrays.fill(values, in.getLong());
+        long value = in.getLong();
+        long[] values = new long[in.fitting(count)];
+        Arrays.fill(values, value);
         yield values;
       }
       case FRAME_OF_REFERENCE -> readFrame(count, in);
       case DIFFERENCES -> readDifferences(count, depth, in);
       case PATCHED_FRAME -> readPatched(count, in);
-      case RUNS -> filled(count, readRuns(count, depth, in));
+      case RUNS -> filled(readRuns(count, depth, in), in.fitting(count));
       default -> throw in.corrupt(UNKNOWN_CODEC + codec);
     };
   }
@@ -200,7 +201,8 @@ final class LongBlocks {
   private static long[] readFrame(int count, ByteReader in) {
     long min = in.getLong();
     int bits = bits(in);
-    return BitPacking.unpack(in.getLongs(BitPacking.words(count, bits)), count, min, bits);
+    return BitPacking.unpack(
+        in.getLongs(BitPacking.words(count, bits)), in.fitting(count), min, bits);
   }
 
   private static int bits(ByteReader in) {
@@ -260,7 +262,7 @@ final class LongBlocks {
     int bits = bits(in);
     Exceptions exceptions = readExceptions(count, in);
     long[] words = in.getLongs(BitPacking.words(count, bits));
-    long[] values = BitPacking.unpack(words, count, min, bits);
+    long[] values = BitPacking.unpack(words, in.fitting(count), min, bits);
     for (int i = 0; i < exceptions.high.length; i++) {
       values[exceptions.positions[i]] += exceptions.high[i] << bits;
     }
@@ -287,7 +289,7 @@ final class LongBlocks {
     return new EncodedNumbers.Runs(values, lengths);
   }
 
-  private static long[] filled(int count, EncodedNumbers.Runs runs) {
+  private static long[] filled(EncodedNumbers.Runs runs, int count) {
     long[] values = new long[count];
     int at = 0;
     for (int run = 0; run < runs.lengths().length; run++) {

@@ -40,13 +40,26 @@ public record ColumnPatch(
 
   /** Decodes the row ids. */
   public long[] rowIds() {
-    return EffectsCodec.readRuns(reader());
+    return rowIds(reader());
+  }
+
+  /** Each row has a value of at least one byte. */
+  private static long[] rowIds(ByteReader in) {
+    long[] rowIds = EffectsCodec.readRuns(in, in.remaining());
+    long previous = 0;
+    for (long rowId : rowIds) {
+      if (rowId <= previous) {
+        throw in.corrupt("row " + rowId + " after row " + previous);
+      }
+      previous = rowId;
+    }
+    return rowIds;
   }
 
   /** Decodes the values. */
   public ColumnVector values(DataType type) {
     ByteReader in = reader();
-    return ColumnCodec.read(type, EffectsCodec.readRuns(in).length, in);
+    return ColumnCodec.read(type, rowIds(in).length, in);
   }
 
   private ByteReader reader() {

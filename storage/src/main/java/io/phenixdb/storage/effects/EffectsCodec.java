@@ -265,9 +265,13 @@ public final class EffectsCodec {
     }
   }
 
-  static long[] readRuns(ByteReader in) {
+  private static long[] readRuns(ByteReader in) {
+    return readRuns(in, Integer.MAX_VALUE - 8);
+  }
+
+  static long[] readRuns(ByteReader in, int most) {
     long count = in.getVarLong();
-    if (count < 0 || count > Integer.MAX_VALUE - 8) {
+    if (count < 0 || count > most) {
       throw in.corrupt("a list of " + count + " rows");
     }
     long[] ids = new long[(int) Math.min(count, 1 << 16)];
@@ -280,7 +284,7 @@ public final class EffectsCodec {
         throw in.corrupt("a run of " + length + " rows");
       }
       if (filled + length > ids.length) {
-        ids = java.util.Arrays.copyOf(ids, (int) Math.min(count, 2 * (filled + length)));
+        ids = java.util.Arrays.copyOf(ids, in.fitting(Math.min(count, 2 * (filled + length))));
       }
       for (int i = 0; i < length; i++) {
         ids[filled++] = id + i;

@@ -1,5 +1,10 @@
 package io.phenixdb.storage.fuzz;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.batch.ColumnBuilder;
 import io.phenixdb.storage.batch.ColumnVector;
@@ -12,12 +17,17 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.codec.BlockCodec;
+import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.effects.ColumnPatch;
 import io.phenixdb.storage.effects.CommitEffects;
 import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.effects.EffectsCodec;
 import io.phenixdb.storage.effects.EndedRows;
 import io.phenixdb.storage.effects.InsertedRows;
+import io.phenixdb.storage.effects.PendingColumn;
 import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.json.JsonText;
 import io.phenixdb.storage.json.RecordJson;
 import io.phenixdb.storage.log.LogPosition;
@@ -92,21 +102,71 @@ class DecoderFuzzTest {
   private static void blocks(int inputs) {
     Random random = new Random(1);
     for (DataType type : TYPES) {
-      if (type.layout() == Layout.ARRAY) {
-        // A run of equal elements takes a few bytes, however long it is said to be: the memory
-        // that it asks for is no mistake of the decoder.
-        continue;
-      }
+
       for (boolean heavy : new boolean[] {false, true}) {
         byte[] small = BlockCodec.encode(column(type, 5, random), heavy);
         byte[] large = BlockCodec.encode(column(type, 200, random), heavy);
-        new Mutations(2, small, large)
-            .feed(
-                inputs / 10,
-                bytes ->
-                    BlockCodec.decode(
-                        ByteBuffer.wrap(bytes), type, bytes.length % 2 == 0 ? 5 : 200, "x"));
+        new Mutations(2, small, large).feed(inputs / 10, bytes -> decode(bytes, type));
       }
+    }
+  }
+
+  /** A long run of equal elements may be valid, so an array can also be too large for the heap. */
+  private static void decode(byte[] block, DataType type) {
+    try {
+      var _ = BlockCodec.decode(ByteBuffer.wrap(block), type, block.length % 2 == 0 ? 5 : 200, "x");
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.OUT_OF_MEMORY || type.layout() != Layout.ARRAY) {
+        throw e;
+      }
+    }
+  }
+
+  @Test
+  void anArrayLengthBeyondTheHeapIsAnError() {
+    assumeTrue(Runtime.getRuntime().maxMemory() < 30e9);
+    ByteWriter out = new ByteWriter(32);
+    out.putByte(0); // Not compressed.
+    for (long constant : new long[] {2_000_000_000, 7}) { // The length, then the elements.
+      out.putByte(0);
+      out.putByte(1);
+      out.putLong(constant);
+    }
+    ByteBuffer block = ByteBuffer.wrap(out.toByteArray());
+    DatabaseException error =
+        assertThrows(
+            DatabaseException.class,
+            () -> BlockCodec.decode(block, DataType.array(DataType.BIGINT), 1, "x"));
+    assertTrue(error.getMessage().contains("2000000000 values"), error.getMessage());
+  }
+
+  @Test
+  void damagedPatchesGiveAnErrorOrOtherValues() {
+    long[] rowIds = {1, 2, 3, 70, 71, 9000};
+    for (DataType type : TYPES) {
+      ColumnPatch patch =
+          ColumnPatch.of(
+              table(),
+              new PendingColumn(9, type),
+              rowIds,
+              column(type, rowIds.length, new Random(6)));
+      LogRecord whole =
+          EffectsCodec.encode(
+                  new CommitEffects(5, 6, 7, List.of(), List.of(), List.of(), List.of(patch)))
+              .getFirst();
+      new Mutations(7, whole.payload())
+          .feed(
+              INPUTS / 2,
+              bytes ->
+                  EffectsCodec.decode(
+                          List.of(new LogRecord(whole.type(), 5, 6, 7, bytes)),
+                          CatalogVersion.empty())
+                      .patches()
+                      .forEach(each -> {
+                        assertEquals(
+                            each.rowIds().length,
+                            each.values(each.column().definition().type()).size());
+                      }));
     }
   }
 
