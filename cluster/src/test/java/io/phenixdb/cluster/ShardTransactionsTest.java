@@ -12,8 +12,10 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.effects.CommitTimestamp;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.report.SegmentLoad;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions on different nodes of a cluster with shards behave as on one database. */
 @Tag("long")
@@ -120,6 +124,66 @@ class ShardTransactionsTest extends ShardedClusterFixture {
       assertEquals("", change.join());
     }
     assertEquals(3, cluster.read(0, "SELECT COUNT(*) FROM altered WHERE balance = '101'"));
+  }
+
+  @ParameterizedTest
+  @Timeout(120)
+  @ValueSource(
+      strings = {
+        "UPDATE bulk t SET n = n + 1 WHERE SHARD_OF(t) = %d",
+        "DELETE FROM bulk t WHERE SHARD_OF(t) = %d",
+        "SELECT id FROM bulk t WHERE SHARD_OF(t) = %d AND id < 200 FOR UPDATE",
+        "INSERT INTO bulk SELECT id, 1 FROM bulk t WHERE SHARD_OF(t) = %d ON CONFLICT (id) DO UPDATE SET n = 2",
+        "INSERT INTO bulk SELECT id, 1 FROM absent t WHERE SHARD_OF(t) = %d"
+      })
+  void aDeadlockOverManyRowsHasOneVictim(String statement) {
+    nodes.write("DROP TABLE IF EXISTS bulk, absent");
+    nodes.write("CREATE TABLE bulk (id INT PRIMARY KEY, n INT) DISTRIBUTED BY (id)");
+    nodes.write("CREATE TABLE absent (id INT PRIMARY KEY) DISTRIBUTED BY (id)");
+    nodes.write("INSERT INTO bulk SELECT i, 0 FROM generate_series(1, 4500) g(i)");
+    nodes.write("INSERT INTO absent SELECT -id FROM bulk");
+    String fresh = "SET read_consistency = linearizable";
+    try (Session left =
+            inThread(() -> cluster.connect(0, fresh, "BEGIN", statement.formatted(1))).join();
+        Session right = cluster.connect(1, fresh, "BEGIN", statement.formatted(2))) {
+      CompletableFuture<String> waiting = inThread(() -> state(left, statement.formatted(2)));
+      awaitBlocked(left, right);
+      assertEquals(
+          1, nodes.database(nodes.shardLeader(2)).engine().metrics().waitingTransactions());
+      assertEquals(
+          Set.of("", SqlState.DEADLOCK_DETECTED.code()),
+          Set.of(state(right, statement.formatted(1)), waiting.join()));
+    }
+  }
+
+  @Test
+  void anIdleReadCommittedTransactionHoldsNoSnapshot() {
+    cluster.createAccounts("idle");
+    nodes.write("CREATE TABLE tick (n INT)");
+    String sum = "SELECT CAST(SUM(balance) AS BIGINT) FROM idle";
+    try (Session session =
+        cluster.connect(nodes.leader(), "BEGIN ISOLATION LEVEL READ COMMITTED", sum)) {
+      nodes.write(deposit("idle", 2));
+      awaitNoOlderSnapshot();
+      run(session, "SELECT COUNT(*) FROM tick"); // It sends nothing to the other branches.
+      awaitNoOlderSnapshot();
+      run(session, deposit("idle", 2));
+      assertEquals(6002, run(session, sum));
+      run(session, "COMMIT");
+    }
+  }
+
+  private void awaitNoOlderSnapshot() {
+    long now;
+    try (Transaction other =
+        nodes.database(nodes.leader()).engine().begin(IsolationLevel.SNAPSHOT, true)) {
+      now = other.snapshotTimestamp();
+    }
+    nodes.write("INSERT INTO tick VALUES (1)");
+    LocalNodes.waitUntil(() ->
+        IntStream.range(0, ShardedCluster.NODES)
+            .allMatch(
+                node -> nodes.database(node).engine().metrics().oldestSnapshotTimestamp() >= now));
   }
 
   private void awaitBlocked(Session waiter, Session holder) {

@@ -36,7 +36,7 @@ final class ShardReports {
         sum(shards, EngineMetrics::deltaBytes),
         sum(shards, EngineMetrics::derivedIndexBytes),
         first.activeTransactions(),
-        first.waitingTransactions(),
+        (int) sum(shards, EngineMetrics::waitingTransactions),
         first.oldestSnapshotTimestamp(),
         first.commitTimes(),
         new EngineMetrics.HotUse(

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One transaction's access to the shards of a cluster. */
 final class ClusterAccess implements ShardAccess {
+
   private final ClusterNode node;
   private final boolean ordered;
 
@@ -45,14 +46,22 @@ final class ClusterAccess implements ShardAccess {
   /** Guarded by this object, since branches begin in parallel. */
   private CallerNames.@Nullable Name name;
 
+  private final IdleBranches idle;
+
   ClusterAccess(ClusterNode node) {
     this.node = node;
+    this.idle = new IdleBranches(node.threads());
     this.ordered = node.deadlocks().areWritersOrdered();
   }
 
   @Override
   public void orderWriters() {
     var _ = node.peers().askAll(PeerService::orderWriters);
+  }
+
+  @Override
+  public void setIdle(boolean waiting) {
+    idle.setIdle(waiting);
   }
 
   @Override
@@ -103,7 +112,7 @@ final class ClusterAccess implements ShardAccess {
     Conversation conversation = node.rpc().open(leader, BranchService.class);
     conversation.useCatalog(transaction::catalog);
     BranchService service = conversation.service(BranchService.class);
-    Branch branch = null;
+    RemoteBranch branch = null;
     try {
       if (service.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
         branch =
@@ -115,6 +124,7 @@ final class ClusterAccess implements ShardAccess {
                 transaction::catalog);
         services.put(shard, service);
         conversations.add(conversation);
+        idle.add(branch);
       }
     } catch (DatabaseException e) {
       if (!conversation.hasEnded() || e.state() != SqlState.SERIALIZATION_FAILURE) {

@@ -73,7 +73,10 @@ final class DeadlockDetector {
 
   private Map<String, Set<String>> graph() {
     Map<String, Set<String>> graph = new HashMap<>();
-    node.peers().askAll(PeerService::lockWaits).values().forEach(graph::putAll);
+    for (Map<String, Set<String>> ofNode : node.peers().askAll(PeerService::lockWaits).values()) {
+      ofNode.forEach((waiter, blockers) ->
+          graph.computeIfAbsent(waiter, _ -> new HashSet<>()).addAll(blockers));
+    }
     return graph;
   }
 

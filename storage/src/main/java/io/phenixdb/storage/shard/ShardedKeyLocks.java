@@ -5,8 +5,10 @@ import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.DuplicateAction;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.read.ShardRowIds;
 import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ChangedKeys;
 import java.util.ArrayList;
@@ -31,10 +33,11 @@ record ShardedKeyLocks(Branches branches, Router router) {
   /** As {@link Transaction#lockKeys}. */
   void lock(int key, Batch values, DuplicateAction action) {
     for (RowGroup group : route(key, values, action)) {
-      branches
-          .on(group.shard())
-          .transaction()
-          .lockKeys(router.table(), key, group.select(values), action);
+      Branch branch = branches.on(group.shard());
+      if (action != DuplicateAction.FAIL && branch.revision() == 0) {
+        branches.missKeyLocks();
+      }
+      branch.transaction().lockKeys(router.table(), key, group.select(values), action);
     }
   }
 

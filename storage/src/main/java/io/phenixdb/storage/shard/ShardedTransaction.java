@@ -346,6 +346,11 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void releaseSnapshot() {
+    branches.releaseSnapshot();
+  }
+
+  @Override
   public void saveSnapshot() {
     branches.saveSnapshot();
   }

@@ -85,6 +85,20 @@ public interface BranchOperations {
   @MethodId(-2105721558)
   void startStatement(Snapshot snapshot);
 
+  /** As {@link Transaction#releaseSnapshot}, until the next statement. */
+  @Pipelined
+  @Since(1)
+  @MethodId(1404)
+  default void releaseSnapshot() {}
+
+  /**
+   * Undoes that. It keeps later snapshots readable while their {@link #startStatement} calls are
+   * queued.
+   */
+  @Since(1)
+  @MethodId(1405)
+  default void retainSnapshots() {}
+
   /** As {@link Transaction#startAgain}. */
   @MethodId(-1246597925)
   void startAgain(Snapshot snapshot);

@@ -63,6 +63,7 @@ public final class Branches {
   private long id;
   private boolean ended;
   private int lockMarks;
+  private boolean missedKeyLocks;
 
   /**
    * What kind of transaction it is.
@@ -168,6 +169,7 @@ public final class Branches {
 
   /** The branch on a shard. */
   public Branch on(int shard) {
+    resume();
     if (byShard.get(shard) instanceof Branch branch) {
       return branch;
     }
@@ -223,6 +225,11 @@ public final class Branches {
     }
   }
 
+  /** Notes that an upsert could not lock its keys, because a leader runs an older release. */
+  public void missKeyLocks() {
+    missedKeyLocks = true;
+  }
+
   private void drop(Branch branch) {
     access.end(branch);
     byShard.remove(branch.shard());
@@ -244,6 +251,11 @@ public final class Branches {
   }
 
   private void checkActive() {
+    checkOpen();
+    resume();
+  }
+
+  private void checkOpen() {
     if (ended) {
       throw new DatabaseException(
           SqlState.INVALID_TRANSACTION_STATE, "transaction " + id + " has ended; begin a new one");
@@ -308,7 +320,7 @@ public final class Branches {
    * @param validation as for {@link #commit}, before the snapshot moves
    */
   public void startStatement(Consumer<CatalogVersion> validation) {
-    checkActive();
+    checkOpen();
     recordReads();
     if (mode.isolation().hasStatementSnapshots()) {
       moveToNewest(validation);
@@ -317,12 +329,43 @@ public final class Branches {
 
   /** As {@link Transaction#renewSnapshot}, with the validation of {@link #startStatement}. */
   public void renewSnapshot(Consumer<CatalogVersion> validation) {
-    checkActive();
+    checkOpen();
     moveToNewest(validation);
     firstSnapshot = snapshot.timestamp();
   }
 
+  /** As {@link Transaction#releaseSnapshot}. */
+  public void releaseSnapshot() {
+    if (mode.isolation().hasStatementSnapshots()
+        && !pin.isSuspended()
+        && !ended
+        && begun.stream()
+            .noneMatch(
+                branch -> branch.status().participates() || branch.status().position() > 0)) {
+      begun.stream()
+          .filter(LocalBranch.class::isInstance)
+          .forEach(branch -> branch.operations().releaseSnapshot());
+      pin.suspend();
+      access.setIdle(true);
+    }
+  }
+
+  /** Takes a new snapshot if the last one was released. */
+  private void resume() {
+    if (pin.isSuspended()) {
+      moveToNewest(_ -> {});
+    }
+  }
+
+  private void resumePin() {
+    if (pin.isSuspended()) {
+      access.setIdle(false);
+      system.state().snapshots().resume(pin);
+    }
+  }
+
   private void moveToNewest(Consumer<CatalogVersion> validation) {
+    resumePin();
     DatabaseState.Published newest = access.snapshot(0);
     validation.accept(newest.catalog());
     moveAllTo(newest);
@@ -339,6 +382,7 @@ public final class Branches {
 
   /** As {@link Transaction#saveSnapshot}. */
   public void saveSnapshot() {
+    resume();
     stack.save();
   }
 
@@ -364,11 +408,13 @@ public final class Branches {
 
   /** As {@link Transaction#startAgain}. */
   public void startAgain() {
+    resumePin();
     startAt(access.snapshot(0));
   }
 
   /** Forgets all work, and goes on at a snapshot. An older one must be pinned by somebody else. */
   public void startAt(DatabaseState.Published other) {
+    resumePin();
     participation.end();
     moveTo(other);
     firstSnapshot = other.timestamp();
@@ -414,7 +460,7 @@ public final class Branches {
 
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
-    checkActive();
+    checkOpen();
     int[] positions = positionsAt(position);
     unlessLost(branch -> {
       if (branch.status().position() != positions[branch.shard()]) {
@@ -457,7 +503,7 @@ public final class Branches {
    * @param committed run after a successful commit, while the branches can still be asked
    */
   public long commit(CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
-    checkActive();
+    checkOpen();
     try {
       recordReads();
       stack.catchUp();
@@ -510,6 +556,9 @@ public final class Branches {
           access.commit(new ShardAccess.Commit(participants, crossChecked, wait, validation));
     } catch (DatabaseException e) {
       counting.countFailure(e);
+      if (missedKeyLocks && e.state() == SqlState.UNIQUE_VIOLATION) {
+        throw CommitValidator.conflict("a key that it inserts (" + e.getMessage() + ")");
+      }
       throw e;
     }
     counting.finish(afterwards, start);

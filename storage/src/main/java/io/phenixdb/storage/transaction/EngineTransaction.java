@@ -317,7 +317,7 @@ final class EngineTransaction implements Transaction {
 
   void checkActive() {
     checkOpen();
-    snapshot.resume();
+    snapshot.resume(!branch);
   }
 
   private void checkOpen() {

@@ -178,12 +178,24 @@ public final class LocalBranch implements Branch, BranchOperations {
   }
 
   @Override
+  public void releaseSnapshot() {
+    local.releaseSnapshot();
+  }
+
+  @Override
+  public void retainSnapshots() {
+    local.snapshot().resume(false);
+  }
+
+  @Override
   public void startStatement(Snapshot snapshot) {
+    retainSnapshots();
     local.snapshot().startStatement(snapshot.timestamp(), snapshots.await(snapshot));
   }
 
   @Override
   public void startAgain(Snapshot snapshot) {
+    retainSnapshots();
     CatalogVersion catalog = snapshots.await(snapshot);
     pin.moveTo(snapshot.timestamp());
     local.startAgain(catalog);

@@ -37,6 +37,12 @@ public interface ShardAccess {
     return false;
   }
 
+  /**
+   * Says whether the transaction needs no snapshot. If that lasts, its branches on other nodes
+   * release theirs.
+   */
+  default void setIdle(boolean idle) {}
+
   /** Whether shard 0 must take part in the commit, for the sake of its sequences. */
   boolean commitsSequences();
 

@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.state.DatabaseState.Published;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
@@ -159,11 +160,17 @@ final class TransactionSnapshot {
     }
   }
 
-  /** Takes a new snapshot if the last one was released. */
-  void resume() {
+  /**
+   * Pins a snapshot again if the last one was released.
+   *
+   * @param renews false for a branch, whose coordinator names the new snapshot
+   */
+  void resume(boolean renews) {
     if (pin.isSuspended()) {
       transaction.system().state().snapshots().resume(pin);
-      renew();
+      if (renews) {
+        renew();
+      }
     }
   }
 
