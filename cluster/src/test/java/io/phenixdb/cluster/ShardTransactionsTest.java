@@ -159,31 +159,53 @@ class ShardTransactionsTest extends ShardedClusterFixture {
   @Test
   void anIdleReadCommittedTransactionHoldsNoSnapshot() {
     cluster.createAccounts("idle");
-    nodes.write("CREATE TABLE tick (n INT)");
+
     String sum = "SELECT CAST(SUM(balance) AS BIGINT) FROM idle";
     try (Session session =
         cluster.connect(nodes.leader(), "BEGIN ISOLATION LEVEL READ COMMITTED", sum)) {
       nodes.write(deposit("idle", 2));
-      awaitNoOlderSnapshot();
+      awaitNoOlderSnapshot(() -> {});
       run(session, "SELECT COUNT(*) FROM tick"); // It sends nothing to the other branches.
-      awaitNoOlderSnapshot();
+      awaitNoOlderSnapshot(() -> {});
       run(session, deposit("idle", 2));
       assertEquals(6002, run(session, sum));
       run(session, "COMMIT");
     }
   }
 
-  private void awaitNoOlderSnapshot() {
+  @Test
+  void aBranchOutlastsTheSnapshotsOfStatementsThatDoNotUseIt() {
+    cluster.createAccounts("slow");
+    String other =
+        "UPDATE slow SET balance = 0 WHERE id = "
+            + cluster.read(0, "SELECT MAX(id) FROM slow t WHERE SHARD_OF(t) = 2");
+    try (Session session =
+        cluster.connect(
+            cluster.leadingNone(0, 2),
+            "BEGIN ISOLATION LEVEL READ COMMITTED",
+            deposit("slow", 2),
+            deposit("slow", 1))) {
+      nodes.write(other);
+      String elsewhere = deposit("slow", 1);
+      awaitNoOlderSnapshot(() -> run(session, elsewhere));
+      run(session, "COMMIT");
+    }
+  }
+
+  private void awaitNoOlderSnapshot(Runnable meanwhile) {
+    nodes.write("CREATE TABLE IF NOT EXISTS tick (n INT)");
     long now;
     try (Transaction other =
         nodes.database(nodes.leader()).engine().begin(IsolationLevel.SNAPSHOT, true)) {
       now = other.snapshotTimestamp();
     }
     nodes.write("INSERT INTO tick VALUES (1)");
-    LocalNodes.waitUntil(() ->
-        IntStream.range(0, ShardedCluster.NODES)
-            .allMatch(
-                node -> nodes.database(node).engine().metrics().oldestSnapshotTimestamp() >= now));
+    LocalNodes.waitUntil(() -> {
+      meanwhile.run();
+      return IntStream.range(0, ShardedCluster.NODES)
+          .allMatch(
+              node -> nodes.database(node).engine().metrics().oldestSnapshotTimestamp() >= now);
+    });
   }
 
   private void awaitBlocked(Session waiter, Session holder) {

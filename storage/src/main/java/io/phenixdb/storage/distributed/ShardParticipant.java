@@ -11,6 +11,7 @@ import io.phenixdb.storage.state.HybridClock;
 import io.phenixdb.storage.state.QuorumWait;
 import io.phenixdb.storage.transaction.BranchCommit;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -198,12 +199,8 @@ final class ShardParticipant {
    */
   CatalogVersion catalogOf(BranchOperations.Snapshot snapshot) {
     CatalogVersion catalog = state().catalogAt(snapshot.timestamp());
-    if (catalog == null || state().snapshots().isBehindHorizon(snapshot.timestamp())) {
-      throw new DatabaseException(
-          SqlState.SERIALIZATION_FAILURE,
-          "the snapshot is too old for the replica of shard "
-              + shard
-              + "; run the transaction again");
+    if (catalog == null) {
+      throw LocalBranch.tooOld(shard);
     }
     if (catalog.version() != snapshot.catalogVersion()) {
       throw catalogChanged();

@@ -318,6 +318,7 @@ final class EngineTransaction implements Transaction {
   void checkActive() {
     checkOpen();
     snapshot.resume(!branch);
+    snapshot.requireNotLost();
   }
 
   private void checkOpen() {

@@ -16,6 +16,8 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import java.util.ArrayList;
@@ -76,12 +78,32 @@ public final class LocalBranch implements Branch, BranchOperations {
       this.local =
           new EngineTransaction(
               options, system, pin, snapshots.await(start.snapshot()), owner.locks());
+      requireRetained(start.snapshot());
     } catch (RuntimeException e) {
       system.state().snapshots().unpin(pin);
       throw e;
     }
     local.becomeBranch(start.firstSnapshot());
     configure(start.settings());
+  }
+
+  /** The error of a snapshot whose row versions or catalog a replica may have dropped. */
+  public static DatabaseException tooOld(int shard) {
+    return new DatabaseException(
+        SqlState.SERIALIZATION_FAILURE,
+        "the snapshot is too old for the replica of shard "
+            + shard
+            + "; run the transaction again");
+  }
+
+  private boolean isBehindHorizon(Snapshot snapshot) {
+    return local.system().state().snapshots().isBehindHorizon(snapshot.timestamp());
+  }
+
+  private void requireRetained(Snapshot snapshot) {
+    if (isBehindHorizon(snapshot)) {
+      throw tooOld(shard);
+    }
   }
 
   /** Names the rows that its constraints see. */
@@ -187,10 +209,17 @@ public final class LocalBranch implements Branch, BranchOperations {
     local.snapshot().resume(false);
   }
 
+  /**
+   * The call may arrive long after its statement has ended. The pin has protected a newer snapshot.
+   * An older one may be gone, which matters only if it is used.
+   */
   @Override
   public void startStatement(Snapshot snapshot) {
     retainSnapshots();
+    boolean pinned =
+        snapshot.timestamp() >= local.snapshotTimestamp() && !local.snapshot().isLost();
     local.snapshot().startStatement(snapshot.timestamp(), snapshots.await(snapshot));
+    local.snapshot().setLost(!pinned && isBehindHorizon(snapshot) ? tooOld(shard) : null);
   }
 
   @Override
@@ -198,6 +227,7 @@ public final class LocalBranch implements Branch, BranchOperations {
     retainSnapshots();
     CatalogVersion catalog = snapshots.await(snapshot);
     pin.moveTo(snapshot.timestamp());
+    requireRetained(snapshot);
     local.startAgain(catalog);
   }
 

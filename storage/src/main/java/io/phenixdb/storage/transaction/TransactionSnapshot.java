@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.state.DatabaseState.Published;
 import io.phenixdb.storage.state.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class TransactionSnapshot {
   private long timestamp;
 
   private long first;
+  private @Nullable DatabaseException lost;
   private @Nullable Long beforeVisit;
 
   /** When it last took newer definitions without newer rows. */
@@ -78,6 +80,22 @@ final class TransactionSnapshot {
     timestamp = pin.snapshot();
     first = timestamp;
     nested = null;
+    lost = null;
+  }
+
+  /** Says why rows cannot be read at this snapshot, or null if they can. */
+  void setLost(@Nullable DatabaseException reason) {
+    lost = reason;
+  }
+
+  boolean isLost() {
+    return lost != null;
+  }
+
+  void requireNotLost() {
+    if (lost != null) {
+      throw lost;
+    }
   }
 
   /** Takes the newest snapshot of a database without shards. */
