@@ -123,6 +123,7 @@ public interface Transaction extends AutoCloseable {
    *
    * @throws DatabaseException 40001 if those rows do not fit them; the transaction must then end
    */
+  @MethodId(1406)
   default boolean renewDefinitions() {
     return false;
   }
