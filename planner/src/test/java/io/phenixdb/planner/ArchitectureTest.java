@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.adapter.file.FileRewriter;
+import io.phenixdb.planner.stored.StoredSql;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -175,6 +176,24 @@ class ArchitectureTest {
         new TreeSet<>(
             List.of("CalcitePlanner", "VariableBinder", "StoredSql", "FileRewriter: parseType")),
         callers);
+  }
+
+  /** The named classes derive one definition from another, or check the shape of a text. */
+  @Test
+  void storedTextsAreParsedForBindingAndPrinting() {
+    TreeSet<String> others = new TreeSet<>();
+    for (Dependency use : classes.get(StoredSql.class).getDirectDependenciesToSelf()) {
+      JavaClass user = use.getOriginClass();
+      if (!user.getPackageName()
+              .matches(
+                  ".*\\.(bind\\.\\w+|convert|definition|dml|postgres|query|routine|stored|time)")
+          || user.getPackageName().contains(".ddl")) {
+        others.add(user.getEnclosingClass().orElse(user).getSimpleName());
+      }
+    }
+    assertEquals(
+        "AggregateCandidate ContinuousAggregatePlanner FunctionPlanner GenerationPlanner GraphSyntax IndexPlanner IndexedColumns InheritedAlteration PartitionViews ViewOptions",
+        String.join(" ", others));
   }
 
   private static int layer(JavaClass type) {

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +66,7 @@ public record DefinitionConstants(Supplier<DatetimeInput> session) implements Co
   }
 
   /** Labels keep their codes. Fields keep their positions, unless one is added or dropped. */
-  private static @Nullable Object converted(@Nullable Object value, DataType from, DataType to) {
+  private @Nullable Object converted(@Nullable Object value, DataType from, DataType to) {
     if (value == null
         || from.equals(to)
         || (from.enumeration() != null && from.definedId() == to.definedId())) {
@@ -103,18 +102,8 @@ public record DefinitionConstants(Supplier<DatetimeInput> session) implements Co
     }
   }
 
-  private static String write(Object value, DataType type) {
-    if (!(type.component() instanceof DataType element)) {
-      return CastText.text(type, value, ZoneOffset.UTC);
-    }
-    StringJoiner elements = new StringJoiner(",", "{", "}");
-    for (Object each : (Object[]) value) {
-      String text = each == null ? "NULL" : write(each, element);
-      elements.add(
-          each != null && element.component() == null && ArrayText.needsQuotes(text)
-              ? ArrayText.quote(text)
-              : text);
-    }
-    return elements.toString();
+  /** A moment keeps its local time, and gains the offset. */
+  private String write(Object value, DataType type) {
+    return PostgresValues.text(type, value, DatetimeOutput.in(session.get().zone()));
   }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.planner.command.Command;
 import io.phenixdb.planner.ddl.scope.DdlScope;
 import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.ddl.table.LineagePlanner;
 import io.phenixdb.planner.ddl.table.PartitionViews;
 import io.phenixdb.planner.definition.ConstantTexts;
 import io.phenixdb.planner.definition.Definitions;
@@ -163,6 +164,12 @@ public final class ChangeBinder {
       return changes;
     }
     List<CatalogChange> all = withTexts(changes);
+    for (CatalogChange change : all) {
+      if (change instanceof CatalogChange.CreateTable create && create.table().lineage() != null) {
+        LineagePlanner.requireSameChecks(
+            scope.in(scope.context().unrestrictedIn(before.after(all))), create.table());
+      }
+    }
     if (!difference.changed().isEmpty()) {
       all = withDerived(all);
       verify(all);

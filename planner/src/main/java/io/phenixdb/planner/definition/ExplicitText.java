@@ -131,9 +131,8 @@ final class ExplicitText extends NameWriter {
   }
 
   private Stream<SqlNode> expanded(SqlNode item) {
-    return item instanceof SqlIdentifier star
-            && star.isStar()
-            && names.columns.get(star) instanceof List<List<String>> columns
+    return SelectItems.isStar(item)
+            && names.columns.get(item) instanceof List<List<String>> columns
             && !columns.isEmpty()
         ? columns.stream().map(parts -> new SqlIdentifier(parts, SqlParserPos.ZERO))
         : Stream.of(item);

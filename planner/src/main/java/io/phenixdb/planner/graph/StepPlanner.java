@@ -15,10 +15,8 @@ import io.phenixdb.planner.query.QueryPlanning;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.access.RowPolicy.Command;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.pgm.EdgeFilter;
 import io.phenixdb.storage.pgm.path.PathSearch;
 import io.phenixdb.storage.read.ScanRequest;
 import io.phenixdb.storage.type.DataType;
@@ -367,12 +365,6 @@ final class StepPlanner {
       }
       throw PatternExpressions.undefinedProperty(edge, id, name);
     }
-  }
-
-  /** Whether a link's steps can begin at a vertex table. */
-  static boolean beginsAt(EdgeTable edge, EdgeFilter.Direction direction, int vertexTable) {
-    return (direction != EdgeFilter.Direction.IN && edge.sourceVertexTable() == vertexTable)
-        || (direction != EdgeFilter.Direction.OUT && edge.destinationVertexTable() == vertexTable);
   }
 
   /** The position of a column among those read so far; a new one is added at the end. */

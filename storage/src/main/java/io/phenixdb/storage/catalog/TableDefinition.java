@@ -104,28 +104,6 @@ public record TableDefinition(
         foreign);
   }
 
-  /** The materialized view with another text of its query. */
-  public TableDefinition withQuery(String other) {
-    return new TableDefinition(
-        id,
-        name,
-        columns,
-        primaryKey,
-        uniqueKeys,
-        foreignKeys,
-        checks,
-        tiering,
-        comment,
-        other,
-        onCommit,
-        versioning,
-        validTime,
-        continuous,
-        partitioning,
-        lineage,
-        foreign);
-  }
-
   /** The table with other foreign keys in the place of its own. */
   public TableDefinition withForeignKeys(List<ForeignKeyDefinition> others) {
     return new TableDefinition(

@@ -118,6 +118,7 @@ record SelectList(List<Item> items) {
           RexNode value = binder.columns().column((SqlIdentifier) excluded, scope).value();
           columns.removeIf(column -> column.value().equals(value));
         }
+        binder.columns().recorder().noteColumns(star, columns, scope);
         yield columns;
       }
       case SqlCall dot

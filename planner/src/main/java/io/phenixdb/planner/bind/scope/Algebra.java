@@ -95,11 +95,6 @@ public final class Algebra {
     return ids.build();
   }
 
-  /** The ids of the columns of outer queries that an operator reads. */
-  public ImmutableBitSet outerColumnsOf(RelNode rel) {
-    return outer.in(rel);
-  }
-
   /** The rows for which a condition is true. */
   public Relation filter(Relation input, RexNode condition) {
     if (condition.isAlwaysTrue()) {

@@ -107,7 +107,7 @@ public final class NameRecorder {
   }
 
   /** Notes the columns that an unqualified name or a star stands for. */
-  public void noteColumns(SqlIdentifier name, List<Column> columns, Scope scope) {
+  public void noteColumns(SqlNode name, List<Column> columns, Scope scope) {
     context
         .get()
         .note(resolved -> {

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans INHERITS and OF: the columns and checks that a table takes from its parents or its type.
@@ -157,6 +158,15 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
     }
   }
 
+  /** Refuses a table that declares a check of a parent with another condition (42710). */
+  public static void requireSameChecks(DdlScope scope, TableDefinition table) {
+    new Inheritance(scope.catalog())
+        .parents(table).stream()
+            .flatMap(parent -> parent.checks().stream())
+            .filter(check -> !check.noInherit())
+            .forEach(check -> has(scope, null, table, check));
+  }
+
   /** Gives a new table the checks of its parents. */
   void addChecks(SqlNode place) {
     for (TableDefinition parent : new Inheritance(scope.catalog()).parents(draft.definition())) {
@@ -171,13 +181,17 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
 
   /**
    * Whether a table has a parent's check already; 42710 if it has another constraint of that name.
+   * The conditions of a table that is being created are compared later, when their constants are
+   * bound.
    */
   public static boolean has(
-      DdlScope scope, SqlNode place, TableDefinition table, CheckDefinition inherited) {
+      DdlScope scope, @Nullable SqlNode place, TableDefinition table, CheckDefinition inherited) {
     CheckDefinition own = table.check(inherited.name());
     if (own == null
         ? new TableDraft(table).isConstraint(inherited.name())
-        : own.noInherit() || !scope.queries().areEquivalent(own.sql(), inherited.sql(), table)) {
+        : own.noInherit()
+            || (scope.catalog().table(table.id()) != null
+                && !scope.queries().areEquivalent(own.sql(), inherited.sql(), table))) {
       throw StatementErrors.at(
           place,
           SqlState.DUPLICATE_OBJECT,
