@@ -67,7 +67,7 @@ class SchemaChangeReportsTest {
       run(
           statement,
           "CREATE TABLE t (id INT PRIMARY KEY, v INT) PARTITION BY LIST (id)",
-          "CREATE FUNCTION total() RETURNS BIGINT RETURN (SELECT SUM(v) FROM t)",
+          "CREATE FUNCTION total() RETURNS BIGINT LANGUAGE sql AS 'SELECT SUM(v) FROM t'",
           "ALTER TABLE t RENAME COLUMN v TO w");
       assertContains("main.total", String.valueOf(statement.getWarnings()));
       run(
@@ -75,10 +75,13 @@ class SchemaChangeReportsTest {
           "CREATE TABLE part (id INT, w INT CONSTRAINT single UNIQUE)",
           "ALTER TABLE t ATTACH PARTITION part FOR VALUES IN (1)");
       assertContains("dropped: single", String.valueOf(statement.getWarnings()));
-      run(statement, "CREATE PROPERTY GRAPH g VERTEX TABLES (t)");
+      run(
+          statement,
+          "CREATE TABLE node (w INT PRIMARY KEY)",
+          "CREATE PROPERTY GRAPH g VERTEX TABLES (node)");
       assertContains(
           "column \"w\" cannot be converted: property graph main.g",
-          error(statement, "ALTER TABLE t ALTER COLUMN w TYPE TEXT"));
+          error(statement, "ALTER TABLE node ALTER COLUMN w TYPE TEXT"));
     }
   }
 
