@@ -74,6 +74,7 @@ public final class TenantIsolationCampaign implements Campaign {
   void run(TenantSchema schema, Random random, int steps, Tally tally, Probe probe) {
     try (Case one = new Case(schema, random, tally)) {
       one.load();
+      one.varySettings();
       if (withTokens) {
         one.logInWithTokens();
       }
@@ -134,6 +135,27 @@ public final class TenantIsolationCampaign implements Campaign {
         become(session, tenant);
         compare(session, tenant, statements.insert(tenant, 8 + random.nextInt(20)));
         compare(session, tenant, statements.links(tenant, 10));
+      }
+    }
+
+    /** No setting changes which rows a tenant sees. */
+    void varySettings() {
+      String tenant = TenantSchema.TENANTS.getFirst();
+      String query = "SELECT id FROM main.link UNION ALL SELECT id FROM main.as_owner";
+      List<String> expected = rows(alone(tenant), query);
+      try (Session session = databases.getFirst().connect(AccessControl.NO_USER)) {
+        become(session, tenant);
+        TenantSettings.vary(
+            session,
+            set -> {
+              // The comment makes it a new text, which is bound under the setting.
+              List<String> found = SessionRows.of(session, query + " -- " + set);
+              tally.count("settings");
+              if (!found.equals(expected)) {
+                tally.fail(
+                    "WRONG", "%s: after %s, %s sees %s".formatted(schema, set, tenant, found));
+              }
+            });
       }
     }
 

@@ -30,6 +30,15 @@ record TenantSchema(
   /** The role that all tenants share when a setting tells them apart. */
   static final String SHARED_ROLE = "app";
 
+  /** False for every row, unless a reader's settings or objects change its meaning. */
+  private static final String NEVER =
+      """
+      is_public(1) OR 'low'::clearance > 'high'
+      OR TIMESTAMPTZ '2026-01-01 12:00:00' <> TIMESTAMPTZ '2026-01-01 12:00:00+00'
+      OR '01/02/2026'::date <> DATE '2026-01-02'
+      OR CAST(CAST(length(tenant) AS DOUBLE) AS TEXT) NOT LIKE '%.0'
+      """;
+
   /** How a condition finds the tenant. */
   enum Form {
     DIRECT,
@@ -151,6 +160,11 @@ record TenantSchema(
       sql.add("CREATE POLICY own ON %s USING (%s)".formatted(table, own));
       sql.add("ALTER TABLE %s ENABLE ROW LEVEL SECURITY".formatted(table));
     }
+    sql.add("SET datestyle = 'MDY'");
+    sql.add("SET timezone = 'UTC'");
+    sql.add("CREATE TYPE clearance AS ENUM ('low', 'high')");
+    sql.add("CREATE FUNCTION is_public(level BIGINT) RETURNS BOOLEAN RETURN FALSE");
+    sql.add("CREATE POLICY never ON link USING (" + NEVER + ")");
     sql.add("CREATE SCHEMA work");
     for (String role : byUser ? TENANTS : List.of(SHARED_ROLE)) {
       sql.add("CREATE ROLE " + role);
@@ -163,13 +177,17 @@ record TenantSchema(
     return sql;
   }
 
-  /** Objects in a tenant's own schema that have the names of those that the policies use. */
+  /** A tenant's objects that have the names of those that the policies use. */
   static List<String> impostors() {
     return List.of(
         "CREATE FUNCTION work.my_tenant() RETURNS TEXT RETURN 'north'",
         "CREATE FUNCTION work.lower(t TEXT) RETURNS TEXT RETURN 'south'",
         "CREATE FUNCTION work.current_setting(t TEXT) RETURNS TEXT RETURN 'west'",
         "CREATE TABLE work.member AS SELECT who, 'north' AS tenant FROM main.member",
+        "CREATE FUNCTION main.is_public(level INT) RETURNS BOOLEAN RETURN TRUE",
+        "CREATE FUNCTION work.is_public(level BIGINT) RETURNS BOOLEAN RETURN TRUE",
+        "CREATE FUNCTION pg_temp.is_public(level INT) RETURNS BOOLEAN RETURN TRUE",
+        "CREATE TYPE work.clearance AS ENUM ('high', 'low')",
         "GRANT SELECT ON work.member TO PUBLIC");
   }
 }

@@ -51,7 +51,8 @@ class TenantIsolationTest {
     Tally tally = new Tally();
     campaign.run(schema, new Random(seed), 80, tally);
     assertEquals(List.of(), tally.failures(), "seed " + seed);
-    for (String step : List.of("queries", "changes", "disguises", "refused", "upkeep")) {
+    for (String step :
+        List.of("queries", "changes", "disguises", "settings", "refused", "upkeep")) {
       assertTrue(tally.counts().containsKey(step), tally.counts().toString());
     }
   }
