@@ -32,6 +32,7 @@ public final class AccessCheck {
   private final Catalog catalog;
   private final AccessControl access;
   private final String user;
+  private final String temporarySchema;
   private final boolean externalAccess;
   private final @Nullable DefinitionScope definition;
   private final TokenRules token;
@@ -41,6 +42,7 @@ public final class AccessCheck {
     this.catalog = context.catalog();
     this.access = catalog.access();
     this.user = context.user();
+    this.temporarySchema = context.temporarySchema();
     this.externalAccess = context.externalAccess();
     this.definition = context.definition();
     this.token = new TokenRules(context);
@@ -188,10 +190,10 @@ public final class AccessCheck {
     }
   }
 
-  /** Refuses who may not create objects in a schema. */
+  /** Refuses who may not create objects in a schema. Every role may create temporary ones. */
   public void requireCreate(String schema) {
     SecuredObject object = SecuredObject.schema(schema);
-    if (!access.has(user, Privilege.CREATE, object)) {
+    if (!schema.equals(temporarySchema) && !access.has(user, Privilege.CREATE, object)) {
       throw refused(
           "user "
               + user

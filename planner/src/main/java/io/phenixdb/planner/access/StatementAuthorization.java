@@ -248,9 +248,7 @@ public final class StatementAuthorization {
       case CatalogChange.DropSchema drop ->
           check.requireOwner(SecuredObject.schema(drop.name()), drop.name());
       case CatalogChange.CreateTable create -> {
-        if (!create.table().name().schema().equals(temporarySchema)) {
-          check.requireCreate(create.table().name().schema());
-        }
+        check.requireCreate(create.table().name().schema());
         references(create.table(), null);
       }
       case CatalogChange.AlterTable alter -> {

@@ -25,7 +25,6 @@ import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -126,12 +125,7 @@ public final class OwnerPlanner {
 
   private Command drop(List<SecuredObject> objects, OwnedStatement statement) {
     DropSet drops = new DropSet(scope, statement.cascade());
-    // The newest first, and schemas last.
-    for (SecuredObject object :
-        objects.stream()
-            .sorted(Comparator.comparing((SecuredObject each) -> each.kind() != Kind.SCHEMA))
-            .toList()
-            .reversed()) {
+    for (SecuredObject object : objects) {
       long id = object.id();
       QualifiedName name = new SecuredObjects(catalog).name(object);
       if (object.equals(AccessControl.DEFAULT_USAGE.object())) {
@@ -155,6 +149,10 @@ public final class OwnerPlanner {
         case SERVER -> changes.add(new CatalogChange.DropServer(id));
         case SCHEMA -> changes.add(new CatalogChange.DropSchema(object.schema()));
       }
+    }
+    if (drops.afterColumns(statement, now -> new OwnerPlanner(now).plan(statement))
+        instanceof Command staged) {
+      return staged;
     }
     changes.addAll(0, drops.changes(statement));
     return Partitions.dropping(
