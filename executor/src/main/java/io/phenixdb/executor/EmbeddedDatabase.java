@@ -64,6 +64,7 @@ import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.ddl.scope.ObjectText;
 import io.phenixdb.planner.embedding.TextEmbedder;
 import io.phenixdb.storage.access.AccessControl;
 import io.phenixdb.storage.catalog.Catalog;
@@ -332,12 +333,17 @@ public final class EmbeddedDatabase implements Database {
             execution.transaction()::newObjectId,
             GeneratedKeys.NONE);
     try {
+      TableDefinition table = catalog.partitioned(view.id());
+      // The partitions of a table have its columns, so they share one plan.
+      PlannedStatement planned =
+          table == null
+              ? planner.plan(view.sql(), context.bound(view.id(), view.sql()))
+              : planner.plan("SELECT * FROM " + ObjectText.name(table.name()), context);
       List<ResultColumn> columns =
-          planner.plan(view.sql(), context.bound(view.id(), view.sql()))
-                  instanceof PlannedStatement.Query query
+          planned instanceof PlannedStatement.Query query
               ? named(query.columns(), view.columnNames())
               : List.of();
-      TableDefinition table = context.catalog().partitioned(view.id());
+
       List<String> order =
           table == null
               ? List.of()

@@ -171,7 +171,7 @@ public final class CalcitePlanner implements StatementPlanner {
     boolean cacheable =
         !context.internal()
             && context.resolution().binding() == null
-            && context.catalog().version() >= 0
+            && context.catalog().isCommitted()
             && sql.length() <= CACHED_TEXT_CHARACTERS;
     Key key = new Key(List.of(sql, casts), context);
     if (cacheable) {

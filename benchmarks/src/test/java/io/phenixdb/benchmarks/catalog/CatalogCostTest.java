@@ -1,14 +1,17 @@
 package io.phenixdb.benchmarks.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -22,7 +25,7 @@ class CatalogCostTest {
     List<String> growing = new ArrayList<>();
     try (Connection small = shape.open(5);
         Connection large = shape.open(300)) {
-      for (List<CatalogTask> tasks : List.of(CatalogTask.REFLECTIONS)) {
+      for (List<CatalogTask> tasks : List.of(CatalogTask.DEFINITIONS, CatalogTask.REFLECTIONS)) {
         for (CatalogTask task : tasks) {
           CatalogTask.Costs bytes =
               task.measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);
@@ -33,5 +36,30 @@ class CatalogCostTest {
       }
     }
     assertEquals(List.of(), growing);
+  }
+
+  @Test
+  void viewsAreNotBoundAgainAfterUnrelatedChanges() throws SQLException {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    try (Connection steady = CatalogShape.TABLES.open(100);
+        Connection changing = CatalogShape.TABLES.open(100)) {
+      CatalogTask task =
+          new CatalogTask(
+              "all columns",
+              connection -> {
+                try (Statement statement = connection.createStatement()) {
+                  if (connection == changing) {
+                    statement.execute("GRANT SELECT ON customer TO reader");
+                  }
+                  statement
+                      .executeQuery(
+                          "SELECT count(*) FROM sys.columns WHERE table_name LIKE 'items%'")
+                      .next();
+                }
+              });
+      CatalogTask.Costs bytes =
+          task.measure(steady, changing, 5, threads::getCurrentThreadAllocatedBytes);
+      assertTrue(bytes.ratio() < 4, bytes.toString());
+    }
   }
 }

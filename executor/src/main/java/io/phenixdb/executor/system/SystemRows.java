@@ -38,7 +38,8 @@ interface SystemRows {
         SortedMap<QualifiedName, T> objects, String schemaColumn, String nameColumn) {
       SortedMap<QualifiedName, T> found = new TreeMap<>();
       for (String schema : catalog().schemas()) {
-        if (wants(schemaColumn, schema) || wants(schemaColumn, schema(schema))) {
+        if (wants(schemaColumn, schema)
+            || (schema.equals(Catalog.DEFAULT_SCHEMA) && wants(schemaColumn, schema(schema)))) {
           SortedMap<QualifiedName, T> members = Catalog.inSchema(objects, schema);
           if (keys.get(nameColumn) instanceof ScanKeys.Names names) {
             names.patterns().stream()

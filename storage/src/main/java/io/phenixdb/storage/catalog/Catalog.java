@@ -32,6 +32,11 @@ public interface Catalog {
    */
   long version();
 
+  /** Whether this is a committed version, and not a transaction's own. */
+  default boolean isCommitted() {
+    return version() >= 0;
+  }
+
   /** The names of the schemas, in order. */
   Set<String> schemas();
 
