@@ -156,10 +156,10 @@ final class CatalogEditor {
       case CatalogChange.DropSchema drop -> dropSchema(drop.name());
       case CatalogChange.CreateTable create -> {
         requireFreeRelation(create.table().name());
-        checkTable(create.table());
+        new TableEdits(this).check(create.table());
         put(create.table());
       }
-      case CatalogChange.AlterTable alter -> alterTable(alter.table());
+      case CatalogChange.AlterTable alter -> new TableEdits(this).alter(alter.table());
       case CatalogChange.DropTable drop -> dropTable(drop.tableId());
       case CatalogChange.CreateView create -> {
         if (!create.replace() || !views.byName().containsKey(create.view().name())) {
@@ -394,7 +394,7 @@ final class CatalogEditor {
     return new DatabaseException(SqlState.UNDEFINED_OBJECT, kind + " " + name + " does not exist");
   }
 
-  private static DatabaseException needed(String what, String by) {
+  static DatabaseException needed(String what, String by) {
     return new DatabaseException(
         SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
         what + " cannot be dropped: " + by + " needs it; drop that first");
@@ -407,7 +407,7 @@ final class CatalogEditor {
     }
   }
 
-  private void requireFreeRelation(QualifiedName name) {
+  void requireFreeRelation(QualifiedName name) {
     requireSchema(name);
     if (tables.byName().containsKey(name)
         || views.byName().containsKey(name)
@@ -426,7 +426,7 @@ final class CatalogEditor {
   }
 
   /** The table that a change is about. */
-  private TableDefinition requireTable(long id) {
+  TableDefinition requireTable(long id) {
     touched.add(id);
     TableDefinition table = tables.get(id);
     if (table == null) {
@@ -446,85 +446,6 @@ final class CatalogEditor {
     }
   }
 
-  private void checkTable(TableDefinition table) {
-    Set<Integer> ids = new HashSet<>();
-    Set<String> names = new HashSet<>();
-    for (ColumnDefinition column : table.columns()) {
-      if (!names.add(column.name())) {
-        throw new DatabaseException(
-            SqlState.DUPLICATE_COLUMN,
-            "column " + column.name() + " appears twice in table " + table.name());
-      }
-      if (!ids.add(column.id())) {
-        throw new IllegalArgumentException("column id " + column.id() + " appears twice");
-      }
-    }
-    for (ForeignKeyDefinition key : table.foreignKeys()) {
-      TableDefinition referenced =
-          key.referencedTableId() == table.id() ? table : requireTable(key.referencedTableId());
-      Set<Integer> target = Set.copyOf(key.referencedColumns());
-      if (referenced.keys().stream().noneMatch(k -> Set.copyOf(k.columns()).equals(target))) {
-        throw new DatabaseException(
-            SqlState.INVALID_OBJECT_DEFINITION,
-            "foreign key "
-                + key.name()
-                + " refers to columns that are no key of "
-                + referenced.name());
-      }
-    }
-  }
-
-  private void alterTable(TableDefinition table) {
-    TableDefinition before = requireTable(table.id());
-    if (!before.name().equals(table.name())) {
-      requireFreeRelation(table.name());
-    }
-
-    checkTable(table);
-    for (ColumnDefinition column : table.columns()) {
-      for (ColumnDefinition old : before.columns()) {
-        if (old.id() == column.id()
-            && (old.type().layout() != column.type().layout()
-                || (old.type().element() != null && !old.type().equals(column.type())))) {
-          throw new DatabaseException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "column "
-                  + column.name()
-                  + " cannot change from "
-                  + old.type()
-                  + " to "
-                  + column.type()
-                  + " in place; add a new column");
-        }
-      }
-    }
-    ColumnPositions positions = new ColumnPositions(before, table);
-    for (int ordinal : indexedOrdinals(table.id())) {
-      if (positions.moved(ordinal) != ordinal) {
-        throw neededColumn(before, ordinal, "an index");
-      }
-    }
-    for (int ordinal : referencedOrdinals(table.id())) {
-      if (positions.moved(ordinal) < 0) {
-        throw neededColumn(before, ordinal, "a graph or a foreign key");
-      }
-    }
-    ShardedTables.alter(this, before, table);
-    for (TableDefinition child : tables.linked(Link.Kind.FOREIGN_KEY, table.id())) {
-      TableDefinition moved = positions.moved(child);
-      if (child.id() != table.id() && !moved.equals(child)) {
-        put(moved);
-      }
-    }
-    graphs.ofTable(table.id()).forEach(graph -> put(positions.moved(graph)));
-    put(table);
-  }
-
-  private static DatabaseException neededColumn(TableDefinition table, int ordinal, String by) {
-    return needed(
-        "column " + table.columns().get(ordinal).name() + " of table " + table.name(), by);
-  }
-
   private void putType(TypeDefinition type) {
     TypeDefinition other = types.get(type.name());
     if (other != null && other.id() != type.id()) {
@@ -538,38 +459,6 @@ final class CatalogEditor {
           .forEach(user -> types = types.with(user.with(type.type())));
       tables.linked(Link.Kind.TYPE, type.id()).forEach(this::put);
     }
-  }
-
-  /** Ordinals of a table that indexes are built on: they must go on to mean the same columns. */
-  private Set<Integer> indexedOrdinals(long tableId) {
-    Set<Integer> ordinals = new HashSet<>();
-    for (IndexDefinition index : indexes.ofTable(tableId)) {
-      ordinals.addAll(index.allColumns());
-    }
-    for (VectorIndexDefinition index : vectorIndexes.ofTable(tableId)) {
-      ordinals.add(index.column());
-      ordinals.addAll(index.includedColumns());
-    }
-    for (TextIndexDefinition index : textIndexes.ofTable(tableId)) {
-      ordinals.addAll(index.columns());
-    }
-    return ordinals;
-  }
-
-  /** Ordinals of a table that foreign keys of others and graphs hold. */
-  private Set<Integer> referencedOrdinals(long tableId) {
-    Set<Integer> ordinals = new HashSet<>();
-    for (TableDefinition other : tables.linked(Link.Kind.FOREIGN_KEY, tableId)) {
-      for (ForeignKeyDefinition key : other.foreignKeys()) {
-        if (other.id() != tableId && key.referencedTableId() == tableId) {
-          ordinals.addAll(key.referencedColumns());
-        }
-      }
-    }
-    for (PropertyGraphDefinition graph : graphs.ofTable(tableId)) {
-      ColumnPositions.addGraphOrdinals(graph, tableId, ordinals);
-    }
-    return ordinals;
   }
 
   private void dropTable(long id) {

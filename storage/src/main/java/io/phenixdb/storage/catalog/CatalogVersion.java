@@ -95,39 +95,7 @@ public final class CatalogVersion implements Catalog {
 
   /** The catalog that {@link #contents} described. */
   public static CatalogVersion of(CatalogContents contents) {
-    CatalogEditor editor = new CatalogEditor();
-    editor.access =
-        AccessControl.of(
-            contents.roles(),
-            contents.grants(),
-            contents.owners(),
-            contents.tokens(),
-            contents.restricted());
-    contents.schemas().forEach(name -> editor.schemas = editor.schemas.with(name, name));
-    editor.views = editor.views.withAll(contents.views());
-    editor.sequences = editor.sequences.withAll(contents.sequences());
-    editor.types = editor.types.withAll(contents.types());
-    editor.indexes = editor.indexes.withAll(contents.indexes());
-    editor.vectorIndexes = editor.vectorIndexes.withAll(contents.vectorIndexes());
-    editor.textIndexes = editor.textIndexes.withAll(contents.textIndexes());
-    editor.triggers = editor.triggers.withAll(contents.triggers());
-    contents.tables().forEach(editor::put);
-    contents.graphs().forEach(editor::put);
-    contents.functions().forEach(editor::put);
-    contents.comments().forEach(editor::put);
-    editor.tierPolicies.addAll(contents.tierPolicies());
-    editor.tiers.addAll(contents.tiers());
-    editor.applied.add(new CatalogChange.Bind(contents.bindings()));
-    editor.servers.addAll(contents.servers());
-    contents
-        .collations()
-        .forEach(each -> editor.collations = editor.collations.with(each.name(), each));
-    editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
-    editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
-    if (!contents.allOwners()) {
-      editor.access = InferredOwners.of(new CatalogVersion(contents.version(), editor));
-    }
-    return new CatalogVersion(contents.version(), editor);
+    return CatalogLoader.load(contents);
   }
 
   /** Whether any foreign key is checked at the end of a transaction. */
