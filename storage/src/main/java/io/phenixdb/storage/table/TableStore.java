@@ -166,25 +166,6 @@ public final class TableStore {
     return settledBelow;
   }
 
-  /**
-   * The id that separates the rows committed up to a pinned snapshot from all later ones. It takes
-   * time by the number of those.
-   *
-   * @param least the result for an earlier snapshot, or 1
-   */
-  public long firstRowIdAfter(long snapshot, long least) {
-    long first = settledBelow;
-    for (long rowId = first - 1; rowId >= least; rowId--) {
-      long end = end(rowId);
-      if (end > snapshot && !visible(rowId, snapshot)) {
-        first = rowId;
-      } else if (end != 0) {
-        break;
-      }
-    }
-    return first;
-  }
-
   /** The last commit that changed the rows or the definition, and so may be in the change feed. */
   public long lastChange() {
     return Math.max(lastCommitTimestamp, columns.alteredAt());

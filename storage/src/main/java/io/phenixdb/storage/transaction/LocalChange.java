@@ -152,12 +152,31 @@ final class LocalChange implements ChangePart {
     Map<Long, Long> below = new HashMap<>();
     for (long id : tableIds) {
       if (state.table(id) instanceof TableStore store) {
-        below.put(id, store.firstRowIdAfter(snapshot, reached.below(id)));
+        below.put(id, firstRowIdAfter(store, snapshot, reached.below(id)));
       }
     }
     since = reached;
     reached = new Watermark(snapshot, below);
     return reached;
+  }
+
+  /**
+   * The id that separates the rows committed up to a pinned snapshot from all later ones. It takes
+   * time by the number of those.
+   *
+   * @param least the result for an earlier snapshot, or 1
+   */
+  private static long firstRowIdAfter(TableStore store, long snapshot, long least) {
+    long first = store.settledBelow();
+    for (long rowId = first - 1; rowId >= least; rowId--) {
+      long end = store.end(rowId);
+      if (end > snapshot && !store.visible(rowId, snapshot)) {
+        first = rowId;
+      } else if (end != 0) {
+        break;
+      }
+    }
+    return first;
   }
 
   @Override
