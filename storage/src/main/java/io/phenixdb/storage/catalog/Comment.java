@@ -27,7 +27,12 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
     POLICY,
     GRAPH,
     SERVER,
-    COLLATION
+    COLLATION;
+
+    /** Whether manifests before version 15 have it. */
+    public boolean isInOldFormats() {
+      return compareTo(GRAPH) < 0;
+    }
   }
 
   /** The comment of an object. Tables, types and functions have theirs in their definitions. */

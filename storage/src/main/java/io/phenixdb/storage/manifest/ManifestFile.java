@@ -7,7 +7,6 @@ import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.CatalogContents;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -193,8 +192,7 @@ public final class ManifestFile {
                 catalog.owners().stream().map(ObjectOwner::object),
                 catalog.grants().stream().map(PrivilegeGrant::object))
             .anyMatch(object -> !object.kind().hasOwnerInOldFormats())
-        || catalog.comments().stream()
-            .anyMatch(comment -> comment.kind().compareTo(Comment.Kind.GRAPH) >= 0);
+        || catalog.comments().stream().anyMatch(comment -> !comment.kind().isInOldFormats());
   }
 
   private static boolean hasExtendedType(CatalogContents catalog) {
