@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes the distribution key of a statement to the driver. Confined to the statement. */
 final class RoutingKeys {
   private @Nullable PlannedStatement described;
+  private long catalogVersion;
   private @Nullable RoutingKey key;
 
   /** The key under the statement's present plan; null if it is not routed. */
@@ -34,7 +35,9 @@ final class RoutingKeys {
     if (plan == null) {
       return null;
     }
-    if (plan.statement() != described) {
+    // A plan outlasts changes that only the key depends on, such as a new trigger.
+    if (plan.statement() != described || plan.catalog().version() != catalogVersion) {
+      catalogVersion = plan.catalog().version();
       key = describe(plan.statement(), plan.catalog());
       described = plan.statement();
     }
