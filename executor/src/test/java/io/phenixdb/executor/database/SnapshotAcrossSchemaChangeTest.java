@@ -99,6 +99,7 @@ class SnapshotAcrossSchemaChangeTest {
         "CREATE UNIQUE INDEX ON t (spare)",
         "ALTER TABLE t ALTER COLUMN n TYPE NUMERIC(20, 2)",
         "CREATE INDEX ON t (upper(s))",
+        "CREATE TABLE copy AS SELECT * FROM t; ALTER TABLE t RENAME TO gone; ALTER TABLE copy RENAME TO t",
         "CREATE FULLTEXT INDEX words ON t (s); ALTER TABLE t ADD COLUMN added INT"
       })
   void itFailsIfRowsOfItsSnapshotDoNotFitTheNewDefinition(String change) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the rows of a snapshot can be read under definitions that were committed after
@@ -34,10 +35,9 @@ record SnapshotFit(EngineTransaction transaction, CatalogVersion before) {
     changed.addAll(indexed);
     for (long id : changed) {
       if (after.table(id) instanceof TableDefinition table
-          && before.table(table.id()) instanceof TableDefinition old
-          && (!old.equals(table) || indexed.contains(table.id()))
-          && state.table(table.id()) instanceof TableStore store
-          && !holds(old, table, store, indexed.contains(table.id()))) {
+          && state.table(id) instanceof TableStore store
+          && store.lastCommitTimestamp() > transaction.snapshotTimestamp()
+          && !holds(before.table(id), table, store, indexed.contains(id))) {
         return false;
       }
     }
@@ -45,9 +45,12 @@ record SnapshotFit(EngineTransaction transaction, CatalogVersion before) {
   }
 
   private boolean holds(
-      TableDefinition old, TableDefinition table, TableStore store, boolean indexed) {
+      @Nullable TableDefinition old, TableDefinition table, TableStore store, boolean indexed) {
     long snapshot = transaction.snapshotTimestamp();
-    if (store.lastCommitTimestamp() <= snapshot) {
+    if (old == null) {
+      return false; // It would seem empty, although its rows may be derived from older ones.
+    }
+    if (old.equals(table) && !indexed) {
       return true;
     }
     if (mayHaveMovedRows(old, table)
