@@ -182,10 +182,10 @@ public record DatetimeInput(
   }
 
   /** A number without a unit counts the smallest whole unit of the type: months or days. */
-  private static long interval(String text, DataType type) {
+  private long interval(String text, DataType type) {
     boolean months = type.kind() == TypeKind.INTERVAL_MONTH;
     IntervalField unit = months ? IntervalField.MONTH : IntervalField.DAY;
-    IntervalText interval = IntervalText.parse(text, unit, unit);
+    IntervalText interval = IntervalText.parse(text, unit, unit, standardSign);
     if (months ? interval.dayTimeMicros() != 0 : interval.months() != 0) {
       throw Errors.badDatetime(
           SqlState.INVALID_DATETIME_FORMAT,
