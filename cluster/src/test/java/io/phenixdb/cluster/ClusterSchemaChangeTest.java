@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
@@ -158,7 +157,6 @@ class ClusterSchemaChangeTest {
 
   @Test
   void aFollowerKeepsUncommittedValuesThroughARestartAndARewrite() {
-    assumeTrue(shards == 0, "with shards, queries do not read a follower's rows");
     LocalNodes.waitUntil(() -> {
       int leader = nodes.leader();
       int follower = (leader + 1) % 3;
