@@ -48,7 +48,7 @@ public final class PlanningLimits {
   }
 
   /** Binds stored texts, whose depth is not known beforehand. */
-  static <T> T ofAnyDepth(Supplier<T> planning) {
+  public static <T> T ofAnyDepth(Supplier<T> planning) {
     try {
       return planning.get();
     } catch (StackOverflowError e) {

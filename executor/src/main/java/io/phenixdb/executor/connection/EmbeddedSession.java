@@ -3,82 +3,52 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
-import io.phenixdb.executor.operator.SequenceValues;
-import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.routine.RoutineCache;
 import io.phenixdb.executor.routine.RoutineRunner;
+import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.transaction.TransactionMachine;
 import io.phenixdb.executor.transaction.TransactionalSession;
-import io.phenixdb.planner.parameter.ParameterCasts;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A session of a database in this process.
  *
- * <p>A lock makes every call wait for the one before it, so that a server may serve one session
- * from changing threads; fetching rows takes no lock. What other threads may see is volatile or
- * concurrent.
+ * <p>It wires three parts, which are all that most statements need: the {@link SessionGate}, the
+ * {@link SessionEnvironment} and the {@link SessionResources}.
  */
 public final class EmbeddedSession implements TransactionalSession {
   private final long id;
-  private final String user;
-  private final SessionToken token;
-  private final SessionRole role;
-  private final SessionSchemas schemas;
-  private final LeaderRequirement leader;
-  private final SettingChanges changes;
-  private final TransactionMachine machine;
-  private final SessionStatus status;
   private final SessionServices services;
+  private final SessionStatus status;
   private final SessionSettings settings;
-  private final SessionOptions options;
-  private final StatementLimits limits;
-
-  private final SessionSubscriptions channels;
+  private final TransactionMachine machine;
   private final TransactionScope transactions;
-  private final TemporaryTables temporaryTables;
-  private final PlanningWatch planning;
+  private final TransactionModes modes;
+  private final SessionGate gate;
+  private final SessionResources resources;
+  private final SessionEnvironment environment;
   private final StatementPreparer preparer;
   private final StatementExecutor executor;
+  private final RoutineCache routines;
   private final Runnable onClose;
-  private final RunningStatements running = new RunningStatements();
-  private final ReentrantLock lock = new ReentrantLock();
-  private SessionView view;
-  private ValueConversion values;
-
   private final RequestCancel requestCancel = new RequestCancel();
-
-  private final SequenceValues sequences = new SequenceValues();
-  private final StatementRecorder recorder;
   private @Nullable CopySource copySource;
   private @Nullable Consumer<Notice> noticeListener;
-  private final RoutineCache routines;
-  private final SessionLocks locks;
-  private final SessionLockWaits lockWaits;
-  private final DeferredTriggers deferredTriggers;
-
   private volatile Consumer<String> endListener = _ -> {};
-  private volatile boolean closed;
-
-  private volatile String endReason = "the session is closed";
 
   /**
    * Connects.
@@ -87,93 +57,97 @@ public final class EmbeddedSession implements TransactionalSession {
    */
   public EmbeddedSession(SessionServices services, Identity identity, Runnable onClose) {
     this.status = new SessionStatus(this, services.clock());
-    this.token = new SessionToken(identity, services, status);
+    SessionToken token = new SessionToken(identity, services, status);
     this.services = services;
-    this.settings = new SessionSettings(services.defaults(), identity.limits().settings());
-    this.limits = new StatementLimits(services, settings, requestCancel);
-    this.user = identity.user();
-    this.leader = new LeaderRequirement(services.engine(), this::hasStateAtLeader);
     this.onClose = onClose;
     this.id = services.registry().newId();
+    this.settings = new SessionSettings(services.defaults(), identity.limits().settings());
+    ReentrantLock lock = new ReentrantLock();
     this.machine = new TransactionMachine(services.registry().channels(), lock);
-    this.channels = new SessionSubscriptions(services.registry().channels(), machine.effects(), id);
-    this.temporaryTables = new TemporaryTables(services, id);
     this.transactions = new TransactionScope(services, id, this::beforeCommit, machine);
-    this.lockWaits = new SessionLockWaits(id, settings, services);
-    this.locks =
-        new SessionLocks(
-            () -> services.engine().advisoryLocks(id), transactions.kept(), lockWaits::ofRunning);
-    locks.refuseWhile(services.engine()::defersToLeader);
-    locks.confirmBy(leader::confirmState);
-    this.deferredTriggers = new DeferredTriggers(transactions::onEnd);
-    this.planning = new PlanningWatch(this, services.clock());
-    this.values = services.values().in(settings.datetimeInput(services.clock(), true));
-    this.preparer = new StatementPreparer(services, planning, identity, temporaryTables.schema());
+    this.gate =
+        new SessionGate(
+            lock,
+            token,
+            new LeaderRequirement(services.engine(), this::hasStateAtLeader),
+            transactions,
+            status);
+    this.modes = new TransactionModes(gate, transactions, status, this::fireDeferredTriggers);
+    this.resources = newResources();
+    this.preparer =
+        new StatementPreparer(
+            services, resources.planning(), identity, resources.temporaryTables().schema());
     this.routines = new RoutineCache(services.planner(), services.runner(), preparer.statistics());
-    this.role = new SessionRole(identity, preparer, this::catalog, this::renewView);
-    this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
-    this.changes = new SettingChanges(this, machine.effects());
-    this.options = new SessionOptions(this, services, settings, transactions, preparer);
-    this.view = newView();
-    this.recorder = new StatementRecorder(this, services.registry().history());
-    this.executor = new StatementExecutor(this, services, transactions, preparer);
-    options.begin();
+    this.environment =
+        new SessionEnvironment(services, settings, preparer, modes, machine.effects(), resources);
+    this.executor =
+        new StatementExecutor(
+            new StatementHost(
+                gate, environment, resources, this::newRoutines, this::newCommandContext),
+            services,
+            transactions,
+            preparer);
+    gate.followBy(environment.options()::follow, environment.schemas()::follow);
+    environment.options().begin();
     services.registry().add(status);
     token.watch();
   }
 
+  private SessionResources newResources() {
+    StatementLimits limits = new StatementLimits(services, settings, requestCancel);
+    SessionLockWaits lockWaits = new SessionLockWaits(id, settings, services);
+    SessionLocks locks =
+        new SessionLocks(
+            () -> services.engine().advisoryLocks(id), transactions.kept(), lockWaits::ofRunning);
+    locks.refuseWhile(services.engine()::defersToLeader);
+    locks.confirmBy(gate.leader()::confirmState);
+    return new SessionResources(
+        limits,
+        lockWaits,
+        locks,
+        new SessionSubscriptions(services.registry().channels(), machine.effects(), id),
+        new TemporaryTables(services, id),
+        new DeferredTriggers(transactions::onEnd),
+        new PlanningWatch(limits, gate.running(), services.clock()),
+        new StatementRecorder(status, settings, services.registry().history()));
+  }
+
   private boolean hasStateAtLeader() {
-    return temporaryTables.areCommitted() || locks.holdsAny();
+    return resources.temporaryTables().areCommitted() || resources.locks().holdsAny();
   }
 
   private void beforeCommit(Transaction transaction) {
-    leader.confirmState();
-    temporaryTables.endTransaction(transaction);
+    gate.leader().confirmState();
+    resources.temporaryTables().endTransaction(transaction);
   }
 
-  private void renewView() {
-    view = newView();
+  private void fireDeferredTriggers() {
+    resources.deferredTriggers().fireBeforeCommit(this, transactions);
   }
 
-  private SessionView newView() {
-    return new SessionView(
-        role.current(),
-        role.user(),
-        schema(),
-        services.databaseName(),
-        services.version(),
-        settings.zone(),
-        settings.dateOrder(),
-        this::option,
-        sequences,
-        new OtherSessions(this, services, transactions));
+  private CommandContext newCommandContext(RunningStatement statement) {
+    return new SessionCommandContext(this, services, transactions, preparer, statement);
   }
 
-  // What statements need of their session.
+  SessionGate gate() {
+    return gate;
+  }
 
-  SessionToken token() {
-    return token;
+  SessionEnvironment environment() {
+    return environment;
+  }
+
+  SessionResources resources() {
+    return resources;
+  }
+
+  TransactionModes modes() {
+    return modes;
   }
 
   @Override
   public Identity identity() {
-    return token.identity();
-  }
-
-  SessionRole roles() {
-    return role;
-  }
-
-  SessionSchemas schemas() {
-    return schemas;
-  }
-
-  SessionSettings settings() {
-    return settings;
-  }
-
-  SettingChanges changes() {
-    return changes;
+    return gate.token().identity();
   }
 
   @Override
@@ -181,41 +155,9 @@ public final class EmbeddedSession implements TransactionalSession {
     return machine;
   }
 
-  LeaderRequirement leader() {
-    return leader;
-  }
-
-  TemporaryTables temporaryTables() {
-    return temporaryTables;
-  }
-
-  SessionView view() {
-    return view;
-  }
-
-  RunningStatements activities() {
-    return running;
-  }
-
-  StatementLimits limits() {
-    return limits;
-  }
-
-  RoutineRunner newRoutines(RunningStatement statement) {
+  private RoutineRunner newRoutines(RunningStatement statement) {
     return new RoutineRunner(
         new SessionRoutineHost(this, services, transactions, preparer, statement), routines);
-  }
-
-  SessionLockWaits lockWaits() {
-    return lockWaits;
-  }
-
-  SessionLocks locks() {
-    return locks;
-  }
-
-  DeferredTriggers deferredTriggers() {
-    return deferredTriggers;
   }
 
   @Nullable Consumer<Notice> noticeListener() {
@@ -227,137 +169,34 @@ public final class EmbeddedSession implements TransactionalSession {
     noticeListener = listener;
   }
 
-  PlanningWatch planning() {
-    return planning;
-  }
-
-  /** Conversions of values in the session's time zone. */
-  ValueConversion values() {
-    return values;
-  }
-
-  /** The plan of a statement whose parameters have other types; see {@link ParameterBinder}. */
-  PreparedPlan planWithCasts(PreparedPlan plan, ParameterCasts casts, @Nullable PreparedPlan own) {
-    return preparer.withCasts(plan, casts, catalog(), schema(), transactions.open(), own);
-  }
-
-  SessionOptions options() {
-    return options;
-  }
-
-  StatementRecorder recorder() {
-    return recorder;
-  }
-
-  /** Runs a call under the lock of an open session, and shows its effects to other threads. */
-  <T> T locked(Supplier<T> call) {
-    if (token.lapse() instanceof String reason && !closed && !lock.isHeldByCurrentThread()) {
-      end(reason);
-    }
-    if (leader.hasLostState() && !closed && !lock.isHeldByCurrentThread()) {
-      end(LeaderRequirement.STATE_LOST);
-    }
-    leader.checkState();
-    lock.lock();
-    try {
-      if (closed) {
-        throw new DatabaseException(
-            SqlState.CONNECTION_DOES_NOT_EXIST, endReason + "; connect again");
-      }
-      leader.check();
-      options.follow();
-      schemas.follow();
-      return call.get();
-    } finally {
-      status.show(transactions);
-      unlock();
-    }
-  }
-
-  /**
-   * Takes the lock for a read of one row; {@link #unlock} must follow. Does nothing and returns
-   * false when the session is closed or the read would begin a transaction that stays open.
-   */
-  boolean lockForRead() {
-    lock.lock();
-    if (closed
-        || !token.isUnchecked()
-        || leader.isBroken()
-        || transactions.starter().seesLatest()
-        || (!transactions.autoCommit() && !transactions.isOpen())) {
-      lock.unlock();
-      return false;
-    }
-    options.follow();
-    return true;
-  }
-
-  /** The open transaction, about to run a statement; null when the statement is one of its own. */
-  @Nullable Transaction startRead() {
-    return transactions.startRead();
-  }
-
-  void unlock() {
-    try {
-      if (transactions.open() instanceof Transaction open
-          && lock.getHoldCount() == 1
-          && running.isEmpty()) {
-        open.releaseSnapshot();
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /**
-   * A statement has ended. That of a query happens outside the lock, when its rows have been read.
-   */
-  void ended(StatementActivity statement) {
-    running.remove(statement);
-    if (status.inTransaction() && lock.tryLock()) {
-      unlock();
-    }
-  }
-
-  void locked(Runnable call) {
-    Supplier<Boolean> supplier =
-        () -> {
-          call.run();
-          return Boolean.TRUE;
-        };
-    locked(supplier);
-  }
-
-  void countStatement() {
-    status.countStatement();
-  }
-
-  /** The catalog that the next statement sees. */
-  Catalog catalog() {
-    Transaction transaction = transactions.open();
-    return transaction == null ? services.engine().catalog() : transaction.catalog();
-  }
-
   @Override
   public PreparedStatement plan(String sql, Preparation how) {
-    return locked(() -> {
+    return gate.locked(() -> {
       try {
-        transactions.catchUp(lock.getHoldCount() > 1);
-        planning.limit(how.timeoutMillis());
-        ParameterBinder binder = new ParameterBinder(this, preparer, how.declaredTypes());
+        transactions.catchUp(gate.isNested());
+        resources.planning().limit(how.timeoutMillis());
+        ParameterBinder binder = new ParameterBinder(environment, preparer, how.declaredTypes());
         PreparedPlan plan =
             how.once()
-                ? preparer.prepareOnce(sql, catalog(), schema(), transactions.open(), values())
+                ? preparer.prepareOnce(
+                    sql, environment.catalog(), schema(), transactions.open(), environment.values())
                 : binder.plan(casts ->
                     preparer.prepare(
-                        sql, how.generatedKeys(), casts, catalog(), schema(), transactions.open()));
-        EmbeddedStatement statement = new EmbeddedStatement(this, services, executor, binder, plan);
+                        sql,
+                        how.generatedKeys(),
+                        casts,
+                        environment.catalog(),
+                        schema(),
+                        transactions.open()));
+        EmbeddedStatement statement =
+            new EmbeddedStatement(
+                gate, environment, resources.planning(), services, executor, binder, plan);
         requestCancel.check();
         return statement;
       } catch (RuntimeException | Error failure) {
         DatabaseException translated = Failures.translate(failure);
         services.metrics().failed(translated.state());
-        recorder.failed(sql, null, services.clock().millis(), 0, translated);
+        resources.recorder().failed(sql, null, services.clock().millis(), 0, translated);
         throw translated;
       }
     });
@@ -370,25 +209,20 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void setAutoCommit(boolean autoCommit) {
-    locked(() -> {
-      if (autoCommit && !transactions.autoCommit()) {
-        deferredTriggers.fireBeforeCommit(this, transactions);
-      }
-      transactions.setAutoCommit(autoCommit);
-    });
+    modes.setAutoCommit(autoCommit);
   }
 
   @Override
   public void commit() {
-    locked(() -> {
-      deferredTriggers.fireBeforeCommit(this, transactions);
+    gate.locked(() -> {
+      fireDeferredTriggers();
       transactions.commit();
     });
   }
 
   @Override
   public void rollback() {
-    locked(transactions::rollback);
+    gate.locked(transactions::rollback);
   }
 
   @Override
@@ -398,17 +232,17 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void savepoint(String name) {
-    locked(() -> transactions.savepoint(name));
+    gate.locked(() -> transactions.savepoint(name));
   }
 
   @Override
   public void rollbackToSavepoint(String name) {
-    locked(() -> transactions.rollbackTo(name));
+    gate.locked(() -> transactions.rollbackTo(name));
   }
 
   @Override
   public void releaseSavepoint(String name) {
-    locked(() -> machine.release(name));
+    gate.locked(() -> machine.release(name));
   }
 
   @Override
@@ -418,25 +252,17 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void setIsolation(IsolationLevel isolation) {
-    locked(() -> transactions.requireCanBecome(isolation));
-    changes.permanently(
-        SettingDefinition.DEFAULT_TRANSACTION_ISOLATION, () -> setIsolation(isolation, true));
-  }
-
-  SessionSubscriptions channels() {
-    return channels;
+    gate.locked(() -> transactions.requireCanBecome(isolation));
+    environment
+        .changes()
+        .permanently(
+            SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
+            () -> modes.setIsolation(isolation, true));
   }
 
   @Override
   public Inbox inbox() {
-    return channels.inbox();
-  }
-
-  void setIsolation(IsolationLevel isolation, boolean ofSession) {
-    locked(() -> {
-      transactions.setIsolation(isolation, ofSession);
-      status.show(transactions.isolation());
-    });
+    return resources.channels().inbox();
   }
 
   @Override
@@ -446,48 +272,49 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void setReadOnly(boolean readOnly) {
-    locked(() -> transactions.requireCanBecomeReadOnly(readOnly));
-    changes.permanently(
-        SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY, () -> setReadOnly(readOnly, true));
-  }
-
-  void setReadOnly(boolean readOnly, boolean ofSession) {
-    locked(() -> transactions.setReadOnly(readOnly, ofSession));
+    gate.locked(() -> transactions.requireCanBecomeReadOnly(readOnly));
+    environment
+        .changes()
+        .permanently(
+            SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY,
+            () -> modes.setReadOnly(readOnly, true));
   }
 
   @Override
   public String schema() {
-    return schemas.current();
+    return environment.schemas().current();
   }
 
   @Override
   public void setSchema(String name) {
-    changes.permanently(SettingDefinition.SEARCH_PATH, () -> schemas.setSchema(name));
+    environment
+        .changes()
+        .permanently(SettingDefinition.SEARCH_PATH, () -> environment.schemas().setSchema(name));
   }
 
   @Override
   public String user() {
-    return user;
+    return identity().user();
   }
 
   @Override
   public String role() {
-    return role.current();
+    return environment.roles().current();
   }
 
   @Override
   public void setRole(@Nullable String name) {
-    changes.permanently(SettingDefinition.ROLE, () -> role.set(name));
+    environment.changes().permanently(SettingDefinition.ROLE, () -> environment.roles().set(name));
   }
 
   @Override
   public String option(String name) {
-    return options.get(name);
+    return environment.options().get(name);
   }
 
   @Override
   public void setOption(String name, String value) {
-    changes.setBetweenStatements(name, value);
+    environment.changes().setBetweenStatements(name, value);
   }
 
   @Override
@@ -497,20 +324,7 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void setClientDialect(Dialect dialect) {
-    options.setClientDialect(dialect);
-  }
-
-  /** Lets statements and other threads see the settings as they are now. */
-  void showSettings() {
-    status.show(settings);
-    if (status.idleTransactionLimitMillis() > 0) {
-      services.registry().watchIdleTransactions();
-    }
-    view = newView();
-    values =
-        values.in(
-            settings.datetimeInput(
-                services.clock(), SettingDefinition.hasStandardSign(options::get)));
+    environment.options().setClientDialect(dialect);
   }
 
   @Override
@@ -532,12 +346,12 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public Collection<StatementActivity> running() {
-    return running.list();
+    return gate.running().list();
   }
 
   @Override
   public void cancel() {
-    for (StatementActivity statement : running.list()) {
+    for (StatementActivity statement : gate.running().list()) {
       statement.cancellation().cancel();
     }
   }
@@ -555,7 +369,7 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public boolean isOpen() {
-    return !closed && !leader.isBroken();
+    return gate.isOpen();
   }
 
   @Override
@@ -564,7 +378,7 @@ public final class EmbeddedSession implements TransactionalSession {
   }
 
   public void end(String reason) {
-    endReason = reason;
+    gate.setEndReason(reason);
     close();
     endListener.accept(reason);
   }
@@ -572,25 +386,22 @@ public final class EmbeddedSession implements TransactionalSession {
   @Override
   public void close() {
     cancel();
-    lock.lock();
+    boolean closed;
     try {
-      if (closed) {
-        return;
-      }
-      try {
-        transactions.close();
-      } finally {
-        closed = true;
-      }
-      channels.close();
-      locks.releaseAll();
-      preparer.close();
-      temporaryTables.drop();
+      closed = gate.close(this::release);
     } finally {
       services.registry().remove(status);
-      token.close();
-      lock.unlock();
+      gate.token().close();
     }
-    onClose.run();
+    if (closed) {
+      onClose.run();
+    }
+  }
+
+  private void release() {
+    resources.channels().close();
+    resources.locks().releaseAll();
+    preparer.close();
+    resources.temporaryTables().drop();
   }
 }

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A prepared statement of an embedded session. Confined to the session. */
 final class EmbeddedStatement implements PreparedStatement {
-  private final EmbeddedSession session;
+  private final SessionGate gate;
+  private final SessionEnvironment environment;
+  private final PlanningWatch planning;
   private final SessionServices services;
   private final StatementExecutor executor;
   private final ParameterBinder binder;
@@ -25,13 +27,17 @@ final class EmbeddedStatement implements PreparedStatement {
   private boolean closed;
 
   EmbeddedStatement(
-      EmbeddedSession session,
+      SessionGate gate,
+      SessionEnvironment environment,
+      PlanningWatch planning,
       SessionServices services,
       StatementExecutor executor,
       ParameterBinder binder,
       PreparedPlan plan) {
     this.binder = binder;
-    this.session = session;
+    this.gate = gate;
+    this.environment = environment;
+    this.planning = planning;
     this.services = services;
     this.executor = executor;
     this.plan = plan;
@@ -59,7 +65,7 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public List<ResultColumn> columns(List<? extends @Nullable Object> parameters) {
-    return session.locked(() -> binder.bind(plan, parameters).plan().columns());
+    return gate.locked(() -> binder.bind(plan, parameters).plan().columns());
   }
 
   @Override
@@ -69,7 +75,9 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public @Nullable PointQuery pointQuery() {
-    return KeyedRow.of(plan) == null ? null : new KeyedRowQuery(session, services, this, binder);
+    return KeyedRow.of(plan) == null
+        ? null
+        : new KeyedRowQuery(gate, environment, services, this, binder);
   }
 
   /** The plan of the next execution, or null when the statement is closed. */
@@ -85,8 +93,8 @@ final class EmbeddedStatement implements PreparedStatement {
           SqlState.INVALID_ARGUMENT,
           "limits must not be negative: " + maxRows + " rows, " + timeoutMillis + " ms");
     }
-    return session.locked(() -> {
-      session.token().count(plan);
+    return gate.locked(() -> {
+      gate.token().count(plan);
       renew(timeoutMillis);
       ParameterBinder.Bound bound = binder.bind(plan, parameters);
       return executor.execute(bound.plan(), bound.values(), new Limits(maxRows, timeoutMillis));
@@ -95,8 +103,8 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public long[] executeBatch(List<? extends List<? extends @Nullable Object>> parameterLists) {
-    return session.locked(() -> {
-      session.token().count(plan);
+    return gate.locked(() -> {
+      gate.token().count(plan);
       renew(0);
       if (!plan.literals().isEmpty()) {
         // The plan of a template has parameters of its own; a batch takes the statement's.
@@ -108,7 +116,7 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public void refresh() {
-    session.locked(() -> {
+    gate.locked(() -> {
       if (!closed && plan.reusable()) {
         plan = executor.current(plan, false);
       }
@@ -116,7 +124,7 @@ final class EmbeddedStatement implements PreparedStatement {
   }
 
   private void renew(long timeoutMillis) {
-    session.planning().limit(timeoutMillis);
+    planning.limit(timeoutMillis);
     if (closed) {
       throw new DatabaseException(
           SqlState.INVALID_CURSOR_STATE, "the prepared statement is closed; prepare it again");

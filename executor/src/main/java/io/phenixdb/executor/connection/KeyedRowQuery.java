@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * is nothing that could be cancelled or run out of time. Whatever is not plain it leaves undecided.
  */
 final class KeyedRowQuery implements PointQuery {
-  private final EmbeddedSession session;
+  private final SessionGate gate;
+  private final SessionEnvironment environment;
   private final SessionServices services;
   private final EmbeddedStatement statement;
   private final ParameterBinder binder;
@@ -36,12 +37,14 @@ final class KeyedRowQuery implements PointQuery {
   private boolean singleLong;
 
   KeyedRowQuery(
-      EmbeddedSession session,
+      SessionGate gate,
+      SessionEnvironment environment,
       SessionServices services,
       EmbeddedStatement statement,
       ParameterBinder binder) {
     this.binder = binder;
-    this.session = session;
+    this.gate = gate;
+    this.environment = environment;
     this.services = services;
     this.statement = statement;
   }
@@ -55,7 +58,7 @@ final class KeyedRowQuery implements PointQuery {
   @Override
   public int run(@Nullable Object[] values, @Nullable ColumnVector[] columns) {
     long start = System.nanoTime();
-    if (!session.lockForRead()) {
+    if (!gate.lockForRead()) {
       return UNDECIDED;
     }
     int found;
@@ -65,7 +68,7 @@ final class KeyedRowQuery implements PointQuery {
       // The long way meets the same error and reports it as it reports all errors.
       found = UNDECIDED;
     } finally {
-      session.unlock();
+      gate.unlock();
     }
     if (found != UNDECIDED) {
       completed(System.nanoTime() - start, found != ABSENT);
@@ -89,7 +92,7 @@ final class KeyedRowQuery implements PointQuery {
     if (current == null || wanted == null || columns.length != wanted.columns().length) {
       return UNDECIDED;
     }
-    Transaction transaction = session.startRead();
+    Transaction transaction = gate.startRead();
     int found;
     if (singleLong) {
       Object key = key(wanted, 0, values);
@@ -101,7 +104,7 @@ final class KeyedRowQuery implements PointQuery {
     if (found == PointReader.UNDECIDED) {
       return UNDECIDED;
     }
-    session.countStatement();
+    gate.countStatement();
     return found == PointReader.ABSENT ? ABSENT : found;
   }
 
@@ -124,9 +127,11 @@ final class KeyedRowQuery implements PointQuery {
                       lookup.lookup().table(),
                       lookup.keyColumns(),
                       lookup.columns(),
-                      session.id());
+                      environment.sessionId());
     }
-    return now != null && now.schema().equals(session.schema()) && now.user().equals(session.role())
+    return now != null
+            && now.schema().equals(environment.schema())
+            && now.user().equals(environment.role())
         ? reader
         : null;
   }
@@ -161,7 +166,7 @@ final class KeyedRowQuery implements PointQuery {
     if (value == null || (value instanceof Long && parameter.type().kind() == TypeKind.BIGINT)) {
       return value;
     }
-    return session
+    return environment
         .values()
         .toLayout(binder.asKey(value, parameter.index(), parameter.type()), parameter.type());
   }

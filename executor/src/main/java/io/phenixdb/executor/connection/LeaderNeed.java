@@ -28,7 +28,7 @@ public enum LeaderNeed {
     boolean mayWrite = !session.readOnly();
     LeaderNeed otherwise = mayWrite && !session.autoCommit() ? PREFERRED : NONE;
     if (plan.body() instanceof PreparedPlan.ModificationBody
-        && session.catalog().sharding().hasShards()) {
+        && session.environment().catalog().sharding().hasShards()) {
       return otherwise; // Every node coordinates changes of rows.
     }
     if (plan.mayWrite()) {
@@ -63,16 +63,21 @@ public enum LeaderNeed {
    * tables, advisory locks, statements named by PREPARE, or channels that it listens to.
    */
   public static boolean isBoundToNode(EmbeddedSession session) {
-    return session.catalog().schemas().contains(session.temporaryTables().schema())
-        || !session.locks().isEmpty()
-        || session.options().hasNamedStatements()
-        || !session.channels().listening().isEmpty();
+    return session
+            .environment()
+            .catalog()
+            .schemas()
+            .contains(session.resources().temporaryTables().schema())
+        || !session.resources().locks().isEmpty()
+        || session.environment().options().hasNamedStatements()
+        || !session.resources().channels().listening().isEmpty();
   }
 
   /** Ends the sessions whose state belongs to an earlier term, and so releases their locks. */
   public static void endSessionsOfEarlierTerms(SessionRegistry registry) {
     for (SessionRegistry.SessionInfo each : registry.sessions()) {
-      if (each instanceof SessionStatus session && session.session().leader().hasLostState()) {
+      if (each instanceof SessionStatus session
+          && session.session().gate().leader().hasLostState()) {
         session.end(LeaderRequirement.STATE_LOST);
       }
     }

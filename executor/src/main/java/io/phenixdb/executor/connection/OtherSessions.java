@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.lock.SessionLocks;
 import io.phenixdb.executor.session.ExportedSnapshots;
+import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -19,31 +20,42 @@ import org.jspecify.annotations.Nullable;
 
 /** What the statements of one session may do to it and to the others. */
 final class OtherSessions implements SessionControl {
-  private final EmbeddedSession session;
+  private final SessionEnvironment environment;
+  private final SessionGate gate;
+  private final SessionResources resources;
+  private final Identity identity;
   private final SessionRegistry registry;
   private final SessionServices services;
   private final TransactionScope transactions;
 
-  OtherSessions(EmbeddedSession session, SessionServices services, TransactionScope transactions) {
+  OtherSessions(
+      SessionEnvironment environment,
+      SessionGate gate,
+      SessionResources resources,
+      SessionServices services,
+      TransactionScope transactions) {
     this.services = services;
     this.transactions = transactions;
-    this.session = session;
+    this.environment = environment;
+    this.gate = gate;
+    this.identity = gate.token().identity();
+    this.resources = resources;
     this.registry = services.registry();
   }
 
   @Override
   public long ownId() {
-    return session.id();
+    return environment.sessionId();
   }
 
   @Override
   public boolean isNarrowed() {
-    return session.identity().limits().isNarrowed();
+    return identity.limits().isNarrowed();
   }
 
   @Override
   public void refuseReadOnlyToken(String action) {
-    if (session.identity().limits().isReadOnly()) {
+    if (identity.limits().isReadOnly()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a token that allows only SELECT cannot " + action);
@@ -66,31 +78,31 @@ final class OtherSessions implements SessionControl {
       // It waits for the session's statement, which may be the one that asks.
       Thread.ofVirtual()
           .name("phenix-end-session")
-          .start(() -> other.end("the session was ended by user '" + session.user() + "'"));
+          .start(() -> other.end("the session was ended by user '" + identity.user() + "'"));
     }
     return other != null;
   }
 
   @Override
   public SessionChannels channels() {
-    return session.channels();
+    return resources.channels();
   }
 
   @Override
   public String change(String setting, @Nullable String value, boolean local) {
     String name = SettingDefinition.nameOf(setting);
-    return session.locked(() -> {
-      session.changes().set(name, value, local);
+    return gate.locked(() -> {
+      environment.changes().set(name, value, local);
       services
           .engine()
           .journal()
-          .audit("SETTING", session.user(), SecretMasking.ofSetting("SET", name, value));
-      return session.options().valueOf(name);
+          .audit("SETTING", identity.user(), SecretMasking.ofSetting("SET", name, value));
+      return environment.options().valueOf(name);
     });
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
-    if (isNarrowed() && sessionId != session.id()) {
+    if (isNarrowed() && sessionId != environment.sessionId()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a narrowed token cannot cancel or end other sessions");
@@ -101,7 +113,9 @@ final class OtherSessions implements SessionControl {
             .filter(Objects::nonNull)
             .findAny()
             .orElse(null);
-    if (other != null && !other.user().equals(session.user()) && !session.roles().isSuperuser()) {
+    if (other != null
+        && !other.user().equals(identity.user())
+        && !environment.roles().isSuperuser()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "session "
@@ -125,7 +139,7 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public SessionLocks locks() {
-    return session.locks();
+    return resources.locks();
   }
 
   @Override
@@ -135,7 +149,7 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public List<String> searchPath() {
-    return session.schemas().existing();
+    return environment.schemas().existing();
   }
 
   @Override

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ParameterBinder {
   private static final int KEPT_VARIANTS = 16;
 
-  private final EmbeddedSession session;
+  private final SessionEnvironment environment;
   private final StatementPreparer preparer;
   private final Map<Integer, DataType> declared;
   private @Nullable Map<Integer, ParameterUse> uses;
@@ -59,8 +59,8 @@ final class ParameterBinder {
    * @param declared types that the client has given parameters, by their indexes
    */
   ParameterBinder(
-      EmbeddedSession session, StatementPreparer preparer, Map<Integer, DataType> declared) {
-    this.session = session;
+      SessionEnvironment environment, StatementPreparer preparer, Map<Integer, DataType> declared) {
+    this.environment = environment;
     this.preparer = preparer;
     this.declared = declared;
   }
@@ -138,7 +138,7 @@ final class ParameterBinder {
     PreparedPlan typed =
         known == null
             ? withAcceptedCasts(plan, types)
-            : session.planWithCasts(plan, known.casts(), known);
+            : environment.planWithCasts(plan, known.casts(), known);
     if (typed != known) {
       variants.put(types, typed);
     }
@@ -177,7 +177,7 @@ final class ParameterBinder {
           && Casts.isText(inferred.parameters().get(i))
           && !Casts.isText(type)) {
         try {
-          var unused = session.values().fromText(text, type);
+          var unused = environment.values().fromText(text, type);
         } catch (DatabaseException invalid) {
           texts.put(i, DataType.VARCHAR);
         }
@@ -290,7 +290,7 @@ final class ParameterBinder {
       return text;
     }
     try {
-      return session.values().fromText(text, own ? Objects.requireNonNull(type) : inferred);
+      return environment.values().fromText(text, own ? Objects.requireNonNull(type) : inferred);
     } catch (DatabaseException failure) {
       throw failed(index, failure);
     }
@@ -324,7 +324,7 @@ final class ParameterBinder {
   private PreparedPlan withCasts(PreparedPlan plan, Map<Integer, DataType> types) {
     ParameterCasts casts = plan.casts().with(types);
     PreparedPlan own = latest != null && latest.casts().equals(casts) ? latest : null;
-    PreparedPlan cast = session.planWithCasts(plan, casts, own);
+    PreparedPlan cast = environment.planWithCasts(plan, casts, own);
     latest = cast;
     return cast;
   }

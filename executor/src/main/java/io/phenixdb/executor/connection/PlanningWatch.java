@@ -11,12 +11,14 @@ import java.util.function.Supplier;
  * the statement's timeout. Confined to the session.
  */
 final class PlanningWatch {
-  private final EmbeddedSession session;
+  private final StatementLimits limits;
+  private final RunningStatements running;
   private final Clock clock;
   private long timeoutMillis;
 
-  PlanningWatch(EmbeddedSession session, Clock clock) {
-    this.session = session;
+  PlanningWatch(StatementLimits limits, RunningStatements running, Clock clock) {
+    this.limits = limits;
+    this.running = running;
     this.clock = clock;
   }
 
@@ -27,9 +29,9 @@ final class PlanningWatch {
 
   /** Parses or plans a statement; 57014 when it is cancelled or takes too long. */
   <T> T watch(String sql, Supplier<T> planning) {
-    Cancellation cancellation = session.limits().newCancellation(timeoutMillis);
+    Cancellation cancellation = limits.newCancellation(timeoutMillis);
     StatementActivity activity = new StatementActivity(sql, clock.millis(), cancellation);
-    session.activities().add(activity);
+    running.add(activity);
     try {
       return CancelPoint.during(cancellation::check, planning);
     } catch (RuntimeException failure) {
@@ -37,7 +39,7 @@ final class PlanningWatch {
       cancellation.check();
       throw failure;
     } finally {
-      session.activities().remove(activity);
+      running.remove(activity);
     }
   }
 }

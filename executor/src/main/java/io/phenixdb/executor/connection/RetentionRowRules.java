@@ -30,13 +30,13 @@ public final class RetentionRowRules implements RowRules {
         new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
     try (EmbeddedSession session =
             new EmbeddedSession(services, Identity.of(AccessControl.NO_USER), () -> {});
-        StatementResources resources = session.limits().newResources()) {
+        StatementResources resources = session.resources().limits().newResources()) {
       ExecutionContext context =
           new ExecutionContext(
               transaction,
               new Object[0],
               now,
-              session.view(),
+              session.environment().view(),
               services.systemTables(),
               activity.cancellation(),
               activity,

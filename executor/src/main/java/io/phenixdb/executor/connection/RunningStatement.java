@@ -38,7 +38,7 @@ final class RunningStatement {
   private final SessionView view;
   private final StatementActivity activity;
   private List<String> warnings = List.of();
-  private final EmbeddedSession owner;
+  private final StatementHost owner;
   private final PreparedPlan plan;
   private final StatementRecorder recorder;
   private final Instant start;
@@ -56,23 +56,23 @@ final class RunningStatement {
   private long rows;
 
   RunningStatement(
-      EmbeddedSession session,
+      StatementHost session,
       SessionServices services,
       StatementActivity activity,
       PreparedPlan plan,
       Instant start,
       StatementUnit unit) {
     this.services = services;
-    this.view = session.view();
+    this.view = session.environment().view();
     this.activity = activity;
     this.owner = session;
     this.plan = plan;
-    this.recorder = session.recorder();
+    this.recorder = session.resources().recorder();
     this.start = start;
-    this.resources = session.limits().newResources();
+    this.resources = session.resources().limits().newResources();
     this.unit = unit;
-    this.deferred = session.deferredTriggers();
-    session.activities().add(activity);
+    this.deferred = session.resources().deferredTriggers();
+    session.gate().running().add(activity);
   }
 
   PreparedPlan plan() {
@@ -128,7 +128,7 @@ final class RunningStatement {
   /** Who runs its functions and triggers. */
   RoutineRunner routines() {
     if (routines == null) {
-      routines = owner.newRoutines(this);
+      routines = owner.routines().apply(this);
     }
     return routines;
   }
@@ -151,7 +151,9 @@ final class RunningStatement {
     unit = next.get();
     unit.transaction()
         .setCaller(
-            Caller.current(), owner.lockWaits().ofRunning(activity.cancellation()::check), true);
+            Caller.current(),
+            owner.resources().lockWaits().ofRunning(activity.cancellation()::check),
+            true);
   }
 
   private void fireDeferred() {
@@ -303,6 +305,6 @@ final class RunningStatement {
   private void end() {
     ended = true;
     resources.close();
-    owner.ended(activity);
+    owner.gate().ended(activity);
   }
 }

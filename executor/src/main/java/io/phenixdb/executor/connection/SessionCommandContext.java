@@ -108,7 +108,7 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public ExecutionContext execution(@Nullable Object[] parameters, @Nullable QueryProfile profile) {
-    return statement.context(parameters, profile).in(session.view());
+    return statement.context(parameters, profile).in(session.environment().view());
   }
 
   @Override
@@ -123,19 +123,21 @@ final class SessionCommandContext implements CommandContext {
       @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean ofSession) {
     if (isolation != null) {
       session
+          .environment()
           .changes()
           .record(
               SettingDefinition.TRANSACTION_ISOLATION,
               false,
-              () -> session.setIsolation(isolation, ofSession));
+              () -> session.modes().setIsolation(isolation, ofSession));
     }
     if (readOnly != null) {
       session
+          .environment()
           .changes()
           .record(
               SettingDefinition.TRANSACTION_READ_ONLY,
               false,
-              () -> session.setReadOnly(readOnly, ofSession));
+              () -> session.modes().setReadOnly(readOnly, ofSession));
     }
   }
 
@@ -153,19 +155,23 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public SessionChannels channels() {
-    return session.channels();
+    return session.resources().channels();
   }
 
   @Override
   public void setOption(String name, @Nullable String value, boolean local) {
-    session.changes().set(name, value, local);
+    session.environment().changes().set(name, value, local);
   }
 
   @Override
   public void setSchema(String schema, boolean local) {
     session
+        .environment()
         .changes()
-        .record(SettingDefinition.SEARCH_PATH, local, () -> session.schemas().setSchema(schema));
+        .record(
+            SettingDefinition.SEARCH_PATH,
+            local,
+            () -> session.environment().schemas().setSchema(schema));
   }
 
   @Override
@@ -175,17 +181,17 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public void resetAll() {
-    session.changes().resetAll();
+    session.environment().changes().resetAll();
   }
 
   @Override
   public void dropTemporaryTables() {
-    session.temporaryTables().drop();
+    session.resources().temporaryTables().drop();
   }
 
   @Override
   public void forgetSequenceValues() {
-    session.view().sequences().forget();
+    session.environment().view().sequences().forget();
   }
 
   @Override
@@ -201,7 +207,10 @@ final class SessionCommandContext implements CommandContext {
     transactions.onEnd(() -> transaction.setConstraintModes(before));
     if (!set.deferred()) {
       transaction.checkImmediateConstraints();
-      session.deferredTriggers().fire(call -> !call.isDeferred(transaction), statement.routines());
+      session
+          .resources()
+          .deferredTriggers()
+          .fire(call -> !call.isDeferred(transaction), statement.routines());
     }
   }
 
@@ -212,7 +221,7 @@ final class SessionCommandContext implements CommandContext {
 
   @Override
   public void releaseLocks() {
-    session.locks().releaseAll();
+    session.resources().locks().releaseAll();
   }
 
   @Override

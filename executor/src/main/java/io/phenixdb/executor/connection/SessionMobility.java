@@ -15,7 +15,7 @@ public final class SessionMobility {
   public static boolean canMove(EmbeddedSession session) {
     return !session.inTransaction()
         && session.transaction().cursors().isEmpty()
-        && session.token().isUnchecked()
+        && session.gate().token().isUnchecked()
         && !LeaderNeed.isBoundToNode(session);
   }
 

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * the session.
  */
 final class SessionOptions {
-  private final EmbeddedSession session;
+  private final TransactionModes modes;
+  private final SessionRole role;
+  private final SessionSchemas schemas;
+  private final Runnable onChange;
   private final SessionServices services;
   private final SessionSettings settings;
   private final TransactionScope transactions;
@@ -32,15 +35,20 @@ final class SessionOptions {
   private Dialect clientDialect = Dialect.STANDARD;
 
   SessionOptions(
-      EmbeddedSession session,
       SessionServices services,
       SessionSettings settings,
-      TransactionScope transactions,
-      StatementPreparer preparer) {
-    this.session = session;
+      StatementPreparer preparer,
+      TransactionModes modes,
+      SessionRole role,
+      SessionSchemas schemas,
+      Runnable onChange) {
+    this.modes = modes;
+    this.role = role;
+    this.schemas = schemas;
+    this.onChange = onChange;
     this.services = services;
     this.settings = settings;
-    this.transactions = transactions;
+    this.transactions = modes.transactions();
     this.preparer = preparer;
   }
 
@@ -68,7 +76,7 @@ final class SessionOptions {
     if (!ownDurability) {
       setDurability(defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
     }
-    session.showSettings();
+    onChange.run();
   }
 
   String get(String name) {
@@ -92,14 +100,14 @@ final class SessionOptions {
 
   private String get(SettingDefinition setting) {
     return switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> session.schemas().pathText();
-      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().user();
-      case SettingDefinition.AUTOCOMMIT -> onOff(session.autoCommit());
-      case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(session.isolation());
+      case SettingDefinition.SEARCH_PATH -> schemas.pathText();
+      case SettingDefinition.SESSION_AUTHORIZATION -> role.user();
+      case SettingDefinition.AUTOCOMMIT -> onOff(transactions.autoCommit());
+      case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(transactions.isolation());
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
           IsolationNames.text(transactions.defaultIsolation());
       case SettingDefinition.TRANSACTION_READ_ONLY ->
-          onOff(session.readOnly() || !services.engine().mayWrite());
+          onOff(transactions.readOnly() || !services.engine().mayWrite());
       case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> onOff(transactions.defaultReadOnly());
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
       case SettingDefinition.TIME_ZONE ->
@@ -131,7 +139,7 @@ final class SessionOptions {
     clientDialect = dialect;
     if (dialect.isPostgres()) {
       transactions.usePostgresRules();
-      session.showSettings();
+      onChange.run();
     }
   }
 
@@ -158,8 +166,8 @@ final class SessionOptions {
   /** Returns what restores a setting's current value. That checks nothing, so it cannot fail. */
   Runnable restorer(String name) {
     return switch (name) {
-      case SettingDefinition.ROLE -> session.roles().restorer();
-      case SettingDefinition.SEARCH_PATH -> session.schemas().restorer();
+      case SettingDefinition.ROLE -> role.restorer();
+      case SettingDefinition.SEARCH_PATH -> schemas.restorer();
       case SettingDefinition.AUTOCOMMIT,
           SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
           SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
@@ -179,7 +187,7 @@ final class SessionOptions {
   /** The value in force of a setting or of the role; empty for one without. */
   String valueOf(String name) {
     if (name.equals(SettingDefinition.ROLE)) {
-      return session.role();
+      return role.current();
     }
     boolean none =
         SettingDefinition.isOfApplication(name) && settings.own(SettingDefinition.of(name)) == null;
@@ -216,7 +224,7 @@ final class SessionOptions {
   /** Changes a setting or the role; null for the default. */
   void change(String name, @Nullable String value) {
     if (name.equals(SettingDefinition.ROLE)) {
-      session.roles().set(value == null || value.equals("none") ? null : value);
+      role.set(value == null || value.equals("none") ? null : value);
     } else if (value == null) {
       reset(name);
     } else {
@@ -280,24 +288,26 @@ final class SessionOptions {
     boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> setSearchPath(SearchPath.parse(value));
-      case SettingDefinition.AUTOCOMMIT -> session.setAutoCommit(on);
+      case SettingDefinition.AUTOCOMMIT -> modes.setAutoCommit(on);
       case SettingDefinition.TRANSACTION_ISOLATION ->
-          session.setIsolation(IsolationNames.parse(value), false);
+          modes.setIsolation(IsolationNames.parse(value), false);
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
-          session.setIsolation(IsolationNames.parse(value), true);
+          modes.setIsolation(IsolationNames.parse(value), true);
       case SettingDefinition.TRANSACTION_READ_ONLY -> {
         boolean ofSession = !isPostgresClient() || !transactions.isOpen();
         if (ofSession) {
           transactions.requireCanBecomeReadOnly(on);
         }
-        session.setReadOnly(on, ofSession);
+        modes.setReadOnly(on, ofSession);
       }
-      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> session.setReadOnly(on, true);
+      case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> modes.setReadOnly(on, true);
       default ->
-          session.locked(() -> {
-            requireAllowed(setting, value);
-            store(setting, canonical);
-          });
+          modes
+              .gate()
+              .locked(() -> {
+                requireAllowed(setting, value);
+                store(setting, canonical);
+              });
     }
   }
 
@@ -305,7 +315,7 @@ final class SessionOptions {
     switch (setting.name()) {
       case SettingDefinition.REPLICATION_ROLE -> {
         if (value.equals(SettingDefinition.REPLICA)
-            && (!session.roles().isSuperuser() || session.identity().limits().isNarrowed())) {
+            && (!role.isSuperuser() || modes.gate().token().identity().limits().isNarrowed())) {
           throw new DatabaseException(
               SqlState.INSUFFICIENT_PRIVILEGE, "only a superuser may leave foreign keys unchecked");
         }
@@ -317,10 +327,10 @@ final class SessionOptions {
               setting.name() + " stays off until the session ends; connect again");
         }
       }
-      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().requireMayAuthorize(value);
+      case SettingDefinition.SESSION_AUTHORIZATION -> role.requireMayAuthorize(value);
       case SettingDefinition.REQUIRE_LEADER -> {
         if (value.equals("on")) {
-          session.leader().requireLeading();
+          modes.gate().leader().requireLeading();
         }
       }
       default -> {}
@@ -349,22 +359,22 @@ final class SessionOptions {
           transactions.starter().setLatest(value.equals(SettingDefinition.LINEARIZABLE));
       case SettingDefinition.MAX_STALENESS ->
           transactions.starter().setStaleMillis(Long.parseLong(value));
-      case SettingDefinition.REQUIRE_LEADER -> session.leader().set(on);
-      case SettingDefinition.SESSION_AUTHORIZATION -> session.roles().authorize(value);
+      case SettingDefinition.REQUIRE_LEADER -> modes.gate().leader().set(on);
+      case SettingDefinition.SESSION_AUTHORIZATION -> role.authorize(value);
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}
     }
-    session.showSettings();
+    onChange.run();
   }
 
   /** PostgreSQL's clients may name a schema that they create later. */
   private void setSearchPath(SearchPath path) {
-    session.locked(() ->
-        session
-            .schemas()
-            .setPath(
+    modes
+        .gate()
+        .locked(() ->
+            schemas.setPath(
                 path,
                 SettingDefinition.dialect(get(SettingDefinition.CATALOG_NAMES)).isPostgres()));
   }

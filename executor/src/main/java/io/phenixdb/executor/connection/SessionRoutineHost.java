@@ -61,7 +61,7 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public ExecutionContext execution(@Nullable Object[] parameters) {
-    return statement.context(parameters, null, session.view());
+    return statement.context(parameters, null, session.environment().view());
   }
 
   @Override
@@ -162,9 +162,10 @@ final class SessionRoutineHost implements RoutineHost {
     Deque<Runnable> restorers = new ArrayDeque<>();
     try {
       if (user != null) {
-        restorers.push(session.roles().actAs(user));
+        restorers.push(session.environment().roles().actAs(user));
       }
-      settings.forEach((name, value) -> restorers.push(session.changes().forRoutine(name, value)));
+      settings.forEach(
+          (name, value) -> restorers.push(session.environment().changes().forRoutine(name, value)));
       return work.get();
     } finally {
       restorers.forEach(Runnable::run);
@@ -183,6 +184,6 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public void defer(TriggerCall call) {
-    session.deferredTriggers().add(call);
+    session.resources().deferredTriggers().add(call);
   }
 }

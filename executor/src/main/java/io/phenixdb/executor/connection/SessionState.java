@@ -23,7 +23,9 @@ public record SessionState(
   /** The state of a session. */
   public static SessionState of(EmbeddedSession session) {
     return new SessionState(
-        session.role(), session.options().chosen(), session.view().sequences().all());
+        session.role(),
+        session.environment().options().chosen(),
+        session.environment().view().sequences().all());
   }
 
   /**
@@ -34,7 +36,7 @@ public record SessionState(
    *     the state then, and must not run statements before another call has succeeded
    */
   public void applyTo(EmbeddedSession session) {
-    Map<String, String> before = session.options().chosen();
+    Map<String, String> before = session.environment().options().chosen();
     if (!Objects.equals(
         before.get(SettingDefinition.REPLICATION_ROLE),
         settings.get(SettingDefinition.REPLICATION_ROLE))) {
@@ -44,16 +46,16 @@ public record SessionState(
     }
     before.keySet().stream()
         .filter(name -> !settings.containsKey(name))
-        .forEach(session.options()::reset);
+        .forEach(session.environment().options()::reset);
     settings.forEach((name, value) -> {
       if (value.equals(before.get(name))) {
         return;
       }
-      session.options().adopt(name, value);
+      session.environment().options().adopt(name, value);
     });
     if (!role.equals(session.role())) {
-      session.setRole(role.equals(session.roles().user()) ? null : role);
+      session.setRole(role.equals(session.environment().roles().user()) ? null : role);
     }
-    session.view().sequences().replace(sequences);
+    session.environment().view().sequences().replace(sequences);
   }
 }

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
  * followed. Confined to the session.
  */
 final class SettingChanges {
-  private final EmbeddedSession session;
+  private final SessionOptions options;
+  private final TransactionModes modes;
   private final TransactionEffects effects;
 
   /** The transaction's latest change of each setting. */
   private final Map<String, Change> latest = new HashMap<>();
 
-  SettingChanges(EmbeddedSession session, TransactionEffects effects) {
-    this.session = session;
+  SettingChanges(SessionOptions options, TransactionModes modes, TransactionEffects effects) {
+    this.options = options;
+    this.modes = modes;
     this.effects = effects;
   }
 
@@ -60,7 +62,7 @@ final class SettingChanges {
     /** Over JDBC a SET remains, and with it the entries that a full rollback needs before it. */
     @Override
     public boolean survivesSavepoint() {
-      return !session.options().isPostgresClient() && (!local || !equals(latest.get(name)));
+      return !options.isPostgresClient() && (!local || !equals(latest.get(name)));
     }
   }
 
@@ -73,7 +75,7 @@ final class SettingChanges {
   /** Runs SET or, for a null value, RESET. */
   void set(String name, @Nullable String value, boolean local) {
     String setting = SettingDefinition.nameOf(name);
-    Runnable change = () -> session.options().change(setting, value);
+    Runnable change = () -> options.change(setting, value);
     if (!local && isOfConnection(setting)) {
       permanently(setting, change);
     } else {
@@ -86,29 +88,32 @@ final class SettingChanges {
 
   /** Runs SET for a caller outside of any statement. */
   void setBetweenStatements(String name, String value) {
-    session.locked(() -> {
-      set(name, value, false);
-      if (!session.inTransaction()) {
-        effects.end(true);
-      }
-    });
+    modes
+        .gate()
+        .locked(() -> {
+          set(name, value, false);
+          if (!modes.status().inTransaction()) {
+            effects.end(true);
+          }
+        });
   }
 
   /** The JDBC driver implements {@code setClientInfo} by SET, which a rollback must not undo. */
   private boolean isOfConnection(String setting) {
     return setting.equals(SettingDefinition.AUTOCOMMIT)
-        || (setting.equals(SettingDefinition.APPLICATION_NAME) && !session.autoCommit());
+        || (setting.equals(SettingDefinition.APPLICATION_NAME)
+            && !modes.transactions().autoCommit());
   }
 
   /** Runs RESET ALL. */
   void resetAll() {
-    session.options().resettable().forEach(name -> set(name, null, false));
+    options.resettable().forEach(name -> set(name, null, false));
   }
 
   /** Makes a change that is part of the transaction. */
   void record(String setting, boolean local, Runnable change) {
     String name = SessionOptions.storedAs(setting);
-    Runnable undo = session.options().restorer(name);
+    Runnable undo = options.restorer(name);
     change.run();
     Change last = latest.get(name);
     // One entry serves all changes between two rollback points, such as those of a loop.
@@ -121,10 +126,12 @@ final class SettingChanges {
 
   /** Makes a change that no rollback undoes, as the setters of a JDBC connection do. */
   void permanently(String setting, Runnable change) {
-    session.locked(() -> {
-      change.run();
-      makePermanent(latest.get(setting));
-    });
+    modes
+        .gate()
+        .locked(() -> {
+          change.run();
+          makePermanent(latest.get(setting));
+        });
   }
 
   /**
@@ -133,8 +140,8 @@ final class SettingChanges {
    */
   Runnable forRoutine(String setting, String value) {
     String name = SessionOptions.storedAs(SettingDefinition.nameOf(setting));
-    Runnable outer = session.options().restorer(name);
-    session.options().change(SettingDefinition.nameOf(setting), value);
+    Runnable outer = options.restorer(name);
+    options.change(SettingDefinition.nameOf(setting), value);
     var _ = effects.mark();
     long entered = effects.marks();
     return () -> {

@@ -38,7 +38,7 @@ final class StatementExecutor {
   /** After so many lost races a statement pauses the moves of rows between shards. */
   private static final int RUNS_DURING_MOVES = 2;
 
-  private final EmbeddedSession session;
+  private final StatementHost session;
   private final SessionServices services;
   private final TransactionScope transactions;
   private final StatementPreparer preparer;
@@ -47,7 +47,7 @@ final class StatementExecutor {
   private int runs;
 
   StatementExecutor(
-      EmbeddedSession session,
+      StatementHost session,
       SessionServices services,
       TransactionScope transactions,
       StatementPreparer preparer) {
@@ -60,23 +60,24 @@ final class StatementExecutor {
   /** The plan itself, or a new one when the catalog has changed since it was made. */
   PreparedPlan current(PreparedPlan plan, boolean planAgain) {
     Transaction transaction = transactions.open();
-    return renewed(plan, session.catalog(), transaction, planAgain);
+    return renewed(plan, session.environment().catalog(), transaction, planAgain);
   }
 
   private PreparedPlan renewed(
       PreparedPlan plan, Catalog catalog, @Nullable Transaction transaction, boolean planAgain) {
-    String schema = session.schema();
+    String schema = session.environment().schema();
     if (planAgain) {
       return preparer.withCasts(plan, plan.casts(), catalog, schema, transaction, null);
     }
-    return plan.fits(catalog, session.role(), schema)
+    return plan.fits(catalog, session.environment().role(), schema)
         ? plan
         : preparer.renewed(plan, catalog, schema, transaction);
   }
 
   /** Runs a plan once. A modification that loses a race for a row is run again where it may be. */
   Result execute(PreparedPlan prepared, List<? extends @Nullable Object> values, Limits limits) {
-    Cancellation cancellation = session.limits().newCancellation(limits.timeoutMillis());
+    Cancellation cancellation =
+        session.resources().limits().newCancellation(limits.timeoutMillis());
     return racing(
         prepared, cancellation, () -> executeOnce(prepared, values, limits, cancellation));
   }
@@ -135,13 +136,13 @@ final class StatementExecutor {
       // Between two runs it is there too, for sys.statements and for whoever cancels it.
       StatementActivity waiting =
           new StatementActivity(plan.sql(), services.clock().millis(), cancellation);
-      session.activities().add(waiting);
+      session.gate().running().add(waiting);
       try {
         return services
             .contention()
             .again(statement, failure, lostRace, transactions::forgetKept, cancellation);
       } finally {
-        session.activities().remove(waiting);
+        session.gate().running().remove(waiting);
       }
     }
   }
@@ -181,7 +182,7 @@ final class StatementExecutor {
     RunningStatement statement = start(prepared, cancellation, turn);
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
-      session.leader().checkState(); // The snapshot may be without the temporary tables.
+      session.gate().leader().checkState(); // The snapshot may be without the temporary tables.
       @Nullable Object[] parameters = parameters(plan, values);
       statement.track(values, 1);
       if (plan.readsFiles() || plan.body() instanceof CommandBody) {
@@ -239,7 +240,7 @@ final class StatementExecutor {
   record Limits(long maxRows, long timeoutMillis) {}
 
   private CommandContext context(RunningStatement statement) {
-    return new SessionCommandContext(session, services, transactions, preparer, statement);
+    return session.commands().apply(statement);
   }
 
   private static Result stored(
@@ -256,7 +257,7 @@ final class StatementExecutor {
 
   private RunningStatement start(
       PreparedPlan plan, Cancellation cancellation, WriterTurns.Turn turn) {
-    session.countStatement();
+    session.gate().countStatement();
     Instant now = services.clock().instant();
     StatementActivity activity =
         new StatementActivity(plan.sql(), now.toEpochMilli(), cancellation);
@@ -288,7 +289,7 @@ final class StatementExecutor {
       unit.transaction()
           .setCaller(
               Caller.current(),
-              session.lockWaits().ofWriter(cancellation, turn),
+              session.resources().lockWaits().ofWriter(cancellation, turn),
               transactions.eachCommits());
       if (writes && (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan))) {
         lockAhead(plan, unit);
@@ -349,7 +350,7 @@ final class StatementExecutor {
     @Nullable Object[] out = plan.newParameters();
     for (int i = 0; i < out.length; i++) {
       try {
-        out[i] = session.values().toLayout(given.get(i), types.get(i));
+        out[i] = session.environment().values().toLayout(given.get(i), types.get(i));
       } catch (DatabaseException failure) {
         throw ParameterBinder.failed(i, failure);
       }
@@ -365,7 +366,7 @@ final class StatementExecutor {
     if (!(prepared.body() instanceof ModificationBody)) {
       return executeEach(prepared, binder, valueLists);
     }
-    Cancellation cancellation = session.limits().newCancellation(0);
+    Cancellation cancellation = session.resources().limits().newCancellation(0);
     try {
       return racing(
           prepared,
@@ -395,7 +396,14 @@ final class StatementExecutor {
     BatchRun run = null;
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
-      run = new BatchRun(plan, binder, statement, session.values(), this::parameters, valueLists);
+      run =
+          new BatchRun(
+              plan,
+              binder,
+              statement,
+              session.environment().values(),
+              this::parameters,
+              valueLists);
       if (!valueLists.isEmpty()) {
         statement.track(valueLists.getFirst(), valueLists.size());
       }

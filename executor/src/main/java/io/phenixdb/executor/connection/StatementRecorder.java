@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.explain.PlanText;
 import io.phenixdb.executor.session.PastStatement;
+import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementHistory;
 import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.physical.PhysicalPlan;
@@ -16,17 +17,19 @@ import org.jspecify.annotations.Nullable;
  * Confined to the session.
  */
 final class StatementRecorder {
-  private final EmbeddedSession session;
+  private final SessionInfo session;
+  private final SessionSettings settings;
   private final StatementHistory history;
 
-  StatementRecorder(EmbeddedSession session, StatementHistory history) {
+  StatementRecorder(SessionInfo session, SessionSettings settings, StatementHistory history) {
     this.session = session;
+    this.settings = settings;
     this.history = history;
   }
 
   /** A statement has ended well. */
   void completed(PreparedPlan plan, long startedMillis, long elapsedNanos) {
-    long threshold = session.settings().slowStatementMillis();
+    long threshold = settings.slowStatementMillis();
     if (threshold >= 0 && elapsedNanos >= TimeUnit.MILLISECONDS.toNanos(threshold)) {
       add(plan.sql(), startedMillis, elapsedNanos, null, plan(plan.planned()));
     }

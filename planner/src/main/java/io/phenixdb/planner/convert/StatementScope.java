@@ -322,7 +322,10 @@ public final class StatementScope implements QueryPlanning {
     StatementScope scope = new StatementScope(user.context().recordingTo(names), graphs, constants);
     scope.coercion.recordTo(names);
     scope.binder.expressions().userFunctions().setInlining(inlinesFunctions);
-    names.result.addAll(scope.columns(CopyingShuttle.copy(query)));
+    scope
+        .columns(CopyingShuttle.copy(query))
+        .forEach(
+            column -> names.result.add(new ResolvedNames.Output(column.label(), column.type())));
     return names;
   }
 

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.definition;
 
 import io.phenixdb.parser.graph.GraphTable;
-import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.planner.query.ResolvedNames;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
@@ -60,7 +59,7 @@ final class ExplicitText extends NameWriter {
   @Override
   SqlNode tree() {
     SqlNode tree = super.tree();
-    List<String> labels = names.result.stream().map(PlannedStatement.ResultColumn::label).toList();
+    List<String> labels = names.result.stream().map(ResolvedNames.Output::label).toList();
     return plainView
             && hasStar(tree)
             && !labels.isEmpty()

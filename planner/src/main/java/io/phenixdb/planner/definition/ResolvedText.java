@@ -84,10 +84,8 @@ public record ResolvedText(
   }
 
   /** The names and types of its result. */
-  List<List<Object>> shape() {
-    return names.result.stream()
-        .map(column -> List.<Object>of(column.label(), column.type()))
-        .toList();
+  List<ResolvedNames.Output> shape() {
+    return names.result;
   }
 
   private static SqlNode parse(StoredText text) {

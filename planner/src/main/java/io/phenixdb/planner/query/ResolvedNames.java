@@ -1,6 +1,5 @@
 package io.phenixdb.planner.query;
 
-import io.phenixdb.planner.command.PlannedStatement;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
@@ -56,7 +55,10 @@ public final class ResolvedNames {
   public final Set<Long> enumsAsText = new HashSet<>();
 
   /** The columns of the result. */
-  public final List<PlannedStatement.ResultColumn> result = new ArrayList<>();
+  public final List<Output> result = new ArrayList<>();
+
+  /** A column of the result. */
+  public record Output(String label, DataType type) {}
 
   /**
    * An item of FROM.

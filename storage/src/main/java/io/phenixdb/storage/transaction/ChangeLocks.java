@@ -16,13 +16,13 @@ final class ChangeLocks {
   private static final long FIRST_PATIENCE_MILLIS = 100;
 
   private final ChangeScope scope;
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
   private final List<ChangePart> parts;
   private final Map<Long, TableUse> tables = new TreeMap<>();
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
 
   /** Locks for the parts of a change, of which the first belongs to {@code transaction}. */
-  ChangeLocks(ChangeScope scope, EngineTransaction transaction, List<ChangePart> parts) {
+  ChangeLocks(ChangeScope scope, LockingTransaction transaction, List<ChangePart> parts) {
     this.scope = scope;
     this.parts = parts;
     this.transaction = transaction;

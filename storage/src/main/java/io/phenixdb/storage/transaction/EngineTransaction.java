@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * The transaction of an engine. Confined to one thread at a time; the sequencer reads its write set
  * during {@link #commit} on the same thread.
  */
-final class EngineTransaction implements Transaction {
+final class EngineTransaction implements Transaction, LockingTransaction {
   private long id;
   private final IsolationLevel isolation;
   private final boolean readOnly;
@@ -117,16 +117,16 @@ final class EngineTransaction implements Transaction {
     snapshot.setFirst(begunAt);
   }
 
-  /** Where its constraints look for rows. */
-  ConstraintScope scope() {
+  @Override
+  public ConstraintScope scope() {
     if (scope == null) {
       scope = new LocalScope(this);
     }
     return scope;
   }
 
-  /** Where a constraint looks for rows that agree with its own in some columns. */
-  ConstraintScope scopeOf(TableDefinition table, List<Integer> ordinals) {
+  @Override
+  public ConstraintScope scopeOf(TableDefinition table, List<Integer> ordinals) {
     return scope().isColocated(table, ordinals) ? new LocalScope(this) : scope();
   }
 
@@ -134,7 +134,8 @@ final class EngineTransaction implements Transaction {
     scope = wider;
   }
 
-  TransactionSystem system() {
+  @Override
+  public TransactionSystem system() {
     return system;
   }
 
@@ -252,7 +253,8 @@ final class EngineTransaction implements Transaction {
     return snapshot.first();
   }
 
-  TransactionSnapshot snapshot() {
+  @Override
+  public TransactionSnapshot snapshot() {
     return snapshot;
   }
 
@@ -265,40 +267,44 @@ final class EngineTransaction implements Transaction {
     serial = member;
   }
 
-  WriteSet writeSet() {
+  @Override
+  public WriteSet writeSet() {
     return writes;
   }
 
-  /** What a serializable transaction has read, by table. */
-  Map<Long, TableReads> reads() {
+  @Override
+  public Map<Long, TableReads> reads() {
     return reads;
   }
 
-  /** What it has locked. */
-  TransactionLocks locks() {
+  @Override
+  public TransactionLocks locks() {
     return locks;
   }
 
-  RowLocks rowLocks() {
+  @Override
+  public RowLocks rowLocks() {
     return rowLocks;
   }
 
-  KeyLocks keyLocks() {
+  @Override
+  public KeyLocks keyLocks() {
     if (keyLocks == null) {
       keyLocks = new KeyLocks(this);
     }
     return keyLocks;
   }
 
-  KeyShares keyShares() {
+  @Override
+  public KeyShares keyShares() {
     if (keyShares == null) {
       keyShares = new KeyShares(this);
     }
     return keyShares;
   }
 
-  /** Whether locks and constraints may go by rows that were committed after the snapshot. */
-  boolean actsOnLatestRows() {
+  @Override
+  public boolean actsOnLatestRows() {
     return isolation.hasStatementSnapshots()
         || (locks.isOfOneStatement() && isolation != IsolationLevel.SERIALIZABLE);
   }
@@ -311,7 +317,8 @@ final class EngineTransaction implements Transaction {
     writes.rollbackTo(position);
   }
 
-  SchemaLocks schemaLocks() {
+  @Override
+  public SchemaLocks schemaLocks() {
     return schemaLocks;
   }
 
@@ -488,7 +495,8 @@ final class EngineTransaction implements Transaction {
     return reads.computeIfAbsent(tableId, id -> new TableReads());
   }
 
-  TransactionReader reader(TableDefinition table) {
+  @Override
+  public TransactionReader reader(TableDefinition table) {
     return readers.of(table);
   }
 
@@ -617,8 +625,8 @@ final class EngineTransaction implements Transaction {
     return definitions;
   }
 
-  /** An index over committed rows that a table has, or that this transaction has built for it. */
-  @Nullable StoredIndex index(TableStore store, IndexColumns columns) {
+  @Override
+  public @Nullable StoredIndex index(TableStore store, IndexColumns columns) {
     StoredIndex index = store.keys().find(columns);
     return index != null || definitions == null
         ? index

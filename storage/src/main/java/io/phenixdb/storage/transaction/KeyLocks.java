@@ -30,7 +30,7 @@ final class KeyLocks {
   /** The keys that a transaction locks one by one. */
   private static final int MAX_LOCKS = 4_096;
 
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
   private final TransactionLocks locks;
   private final List<PublishedKeys> published = new ArrayList<>(0);
 
@@ -40,7 +40,7 @@ final class KeyLocks {
   private int lockCount;
   private @Nullable OverlapLocks overlaps;
 
-  KeyLocks(EngineTransaction transaction) {
+  KeyLocks(LockingTransaction transaction) {
     this.transaction = transaction;
     this.locks = transaction.locks();
   }

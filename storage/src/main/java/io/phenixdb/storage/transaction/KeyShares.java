@@ -22,12 +22,12 @@ final class KeyShares {
   /** The keys that are locked one by one. Further ones are published. */
   private static final int MAX_LOCKS = 1_024;
 
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
   private final TransactionLocks locks;
   private final List<PublishedShares> published = new ArrayList<>(0);
   private int lockCount;
 
-  KeyShares(EngineTransaction transaction) {
+  KeyShares(LockingTransaction transaction) {
     this.transaction = transaction;
     this.locks = transaction.locks();
   }

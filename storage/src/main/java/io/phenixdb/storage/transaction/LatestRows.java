@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * the transaction has ended do not count. Confined to the transaction's thread, for one operation.
  */
 final class LatestRows implements LongPredicate {
-  private final EngineTransaction transaction;
+  private final TransactionView transaction;
   private final TransactionReader reader;
   private final KeyProbe probe;
   private final @Nullable TableStore store;
   private final @Nullable KeyIndex index;
   private long timestamp;
 
-  LatestRows(EngineTransaction transaction, TransactionReader reader, KeyProbe probe) {
+  LatestRows(TransactionView transaction, TransactionReader reader, KeyProbe probe) {
     this.transaction = transaction;
     this.reader = reader;
     this.probe = probe;
@@ -32,7 +32,7 @@ final class LatestRows implements LongPredicate {
   }
 
   /** The rows by a unique key. */
-  static LatestRows byKey(EngineTransaction transaction, TableDefinition table, int key) {
+  static LatestRows byKey(TransactionView transaction, TableDefinition table, int key) {
     TransactionReader reader = transaction.reader(table);
     return new LatestRows(transaction, reader, reader.probe(key));
   }

@@ -27,7 +27,7 @@ final class LockRules {
    * @throws DatabaseException 40001 when others have changed what it has locked, or had locked what
    *     it has locked or written
    */
-  void check(EngineTransaction transaction) {
+  void check(LockingTransaction transaction) {
 
     if (transaction.locks().unwritten().isEmpty() && recent.isEmpty()) {
       return;

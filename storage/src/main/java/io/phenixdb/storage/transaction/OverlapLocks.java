@@ -22,7 +22,7 @@ final class OverlapLocks {
   /** Further rows are compared, but not shown. Commit validation finds their conflicts. */
   private static final int MAX_ROWS = 4_096;
 
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
   private final List<Entry> shown = new ArrayList<>();
   private final Map<Long, Claim> markers = new HashMap<>();
 
@@ -56,7 +56,7 @@ final class OverlapLocks {
    */
   private record Entry(Group group, Extent extent, Claim marker, int position) {}
 
-  OverlapLocks(EngineTransaction transaction) {
+  OverlapLocks(LockingTransaction transaction) {
     this.transaction = transaction;
   }
 

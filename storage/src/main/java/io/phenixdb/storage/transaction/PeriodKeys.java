@@ -69,7 +69,7 @@ final class PeriodKeys {
    * @param position where the statement began
    * @throws DatabaseException 23P01
    */
-  static void complete(EngineTransaction transaction, int position) {
+  static void complete(LockingTransaction transaction, int position) {
     WriteSet writes = transaction.writeSet();
     for (int i = position; i < writes.position(); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted) {
@@ -83,7 +83,7 @@ final class PeriodKeys {
   }
 
   private static void check(
-      EngineTransaction transaction,
+      LockingTransaction transaction,
       TableDefinition table,
       ValidTime time,
       ValidTime.Key key,
@@ -173,7 +173,7 @@ final class PeriodKeys {
    * period.
    */
   private static void lock(
-      EngineTransaction transaction,
+      LockingTransaction transaction,
       TableDefinition table,
       ValidTime.Key key,
       List<Integer> ordinals,
@@ -194,7 +194,7 @@ final class PeriodKeys {
   }
 
   private static long[][] latest(
-      EngineTransaction transaction, TableDefinition table, List<Integer> ordinals, Batch keys) {
+      LockingTransaction transaction, TableDefinition table, List<Integer> ordinals, Batch keys) {
     LatestRows rows =
         new LatestRows(transaction, transaction.reader(table), new KeyProbe(table, ordinals));
     ColumnVector[] values = TransactionReader.columns(keys);

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * @param state of the engine that the transaction writes to
  * @param parties the engines that may hold the other side
  */
-record ReferenceValidation(
-    DatabaseState state, EngineTransaction transaction, CommitParty parties) {
+record ReferenceValidation(DatabaseState state, TransactionView transaction, CommitParty parties) {
   /** Checks what was written to one table (23503). */
   void check(TableWriteSet own, TableDefinition table) {
     WriteSet writes = transaction.writeSet();

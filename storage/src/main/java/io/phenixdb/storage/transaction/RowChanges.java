@@ -120,7 +120,7 @@ final class RowChanges {
           && own.endedCount() > 0
           && store.lastCommitTimestamp() > before) {
         for (long[] ended : own.endedRows()) {
-          requireStanding(table, ended, ended.length);
+          transaction.rowLocks().requireStanding(table, ended, ended.length);
         }
       }
     }
@@ -142,15 +142,6 @@ final class RowChanges {
     List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
     if (!followers.isEmpty()) {
       new StaleSpans(transaction).ended(table, followers, endedRowIds, count);
-    }
-  }
-
-  void requireStanding(TableDefinition table, long[] rowIds, int count) {
-    TransactionReader reader = transaction.reader(table);
-    for (int i = 0; i < count; i++) {
-      if (rowIds[i] > 0 && !reader.standing(rowIds[i])) {
-        throw transaction.rowLocks().changed(table);
-      }
     }
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowKeys {
   final TableDefinition table;
-  private final EngineTransaction transaction;
+  private final TransactionView transaction;
   private final long[] rowIds;
   private final int count;
   private @Nullable List<Key> keys;
@@ -23,7 +23,7 @@ final class RowKeys {
   /** A key that foreign keys can refer to, with its values in the rows. */
   record Key(LatestRows rows, ColumnVector[] values) {}
 
-  RowKeys(EngineTransaction transaction, TableDefinition table, long[] rowIds, int count) {
+  RowKeys(TransactionView transaction, TableDefinition table, long[] rowIds, int count) {
     this.transaction = transaction;
     this.table = table;
     this.rowIds = rowIds;

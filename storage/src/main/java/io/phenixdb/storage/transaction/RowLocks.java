@@ -36,7 +36,7 @@ final class RowLocks {
   private static final Request REMOVAL =
       new Request(LockStrength.EXCLUSIVE, true, Waiting.IMPLICIT);
 
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
   private final TransactionLocks locks;
   private final HeldLocks explicit = new HeldLocks();
 
@@ -48,7 +48,7 @@ final class RowLocks {
 
   private record Request(LockStrength strength, boolean excludesSharers, Waiting waiting) {}
 
-  RowLocks(EngineTransaction transaction, TransactionLocks locks) {
+  RowLocks(LockingTransaction transaction, TransactionLocks locks) {
     this.transaction = transaction;
     this.locks = locks;
   }
@@ -287,10 +287,19 @@ final class RowLocks {
   /** As {@link Transaction#share}. */
   void share(TableDefinition table, long[] rowIds) {
 
-    transaction.changes().requireStanding(table, rowIds, rowIds.length);
+    requireStanding(table, rowIds, rowIds.length);
     for (long rowId : rowIds) {
       if (rowId > 0) {
         locks.unwritten().add(new Claim(table.id(), rowId), LockStrength.SHARED);
+      }
+    }
+  }
+
+  void requireStanding(TableDefinition table, long[] rowIds, int count) {
+    TransactionReader reader = transaction.reader(table);
+    for (int i = 0; i < count; i++) {
+      if (rowIds[i] > 0 && !reader.standing(rowIds[i])) {
+        throw changed(table);
       }
     }
   }

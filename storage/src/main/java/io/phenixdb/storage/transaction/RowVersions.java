@@ -36,7 +36,7 @@ final class RowVersions {
   /** How far the clock of the machine that wrote a version may have been ahead of this one. */
   private static final long CLOCK_SKEW_MICROS = 60_000_000;
 
-  private final EngineTransaction transaction;
+  private final TransactionView transaction;
   private final TableDefinition table;
   private final int[] ordinals;
   private final int start;
@@ -44,7 +44,7 @@ final class RowVersions {
   private final long historyTableId;
 
   /** The history of a table that has one. */
-  RowVersions(EngineTransaction transaction, TableDefinition table) {
+  RowVersions(TransactionView transaction, TableDefinition table) {
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     this.transaction = transaction;
     this.table = table;

@@ -21,14 +21,14 @@ import java.util.Map;
 final class SchemaLocks {
   private static final long[] NO_TABLES = {};
 
-  private final EngineTransaction transaction;
+  private final LockingTransaction transaction;
 
   /** The tables whose intention locks it has, and whose write rules it knows. */
   private long[] written = NO_TABLES;
 
   private long lastShared;
 
-  SchemaLocks(EngineTransaction transaction) {
+  SchemaLocks(LockingTransaction transaction) {
     this.transaction = transaction;
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param transaction has the newer definitions already
  * @param before those that it had
  */
-record SnapshotFit(EngineTransaction transaction, CatalogVersion before) {
+record SnapshotFit(TransactionView transaction, CatalogVersion before) {
   /** Whether all tables can be read. */
   boolean holds() {
     CatalogVersion after = transaction.writeSet().base();

@@ -26,9 +26,9 @@ final class StaleSpans {
   /** Spans for one batch of rows; more are joined across their shortest gaps. */
   private static final int MAX_SPANS = 32;
 
-  private final EngineTransaction transaction;
+  private final TransactionView transaction;
 
-  StaleSpans(EngineTransaction transaction) {
+  StaleSpans(TransactionView transaction) {
     this.transaction = transaction;
   }
 

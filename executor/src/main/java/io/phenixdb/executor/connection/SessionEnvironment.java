@@ -1,0 +1,135 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.operator.SequenceValues;
+import io.phenixdb.executor.operator.SessionView;
+import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.transaction.TransactionEffects;
+import io.phenixdb.planner.parameter.ParameterCasts;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.engine.Transaction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The role, search path and settings under which a session's statements run. Confined to the
+ * session.
+ */
+final class SessionEnvironment {
+  private final SessionServices services;
+  private final SessionSettings settings;
+  private final StatementPreparer preparer;
+  private final TransactionScope transactions;
+  private final SessionStatus status;
+  private final SessionRole role;
+  private final SessionSchemas schemas;
+  private final SessionOptions options;
+  private final SettingChanges changes;
+  private final OtherSessions control;
+  private final SequenceValues sequences = new SequenceValues();
+  private SessionView view;
+  private ValueConversion values;
+
+  SessionEnvironment(
+      SessionServices services,
+      SessionSettings settings,
+      StatementPreparer preparer,
+      TransactionModes modes,
+      TransactionEffects effects,
+      SessionResources resources) {
+    this.services = services;
+    this.settings = settings;
+    this.preparer = preparer;
+    this.transactions = modes.transactions();
+    this.status = modes.status();
+    this.values = services.values().in(settings.datetimeInput(services.clock(), true));
+    this.role =
+        new SessionRole(modes.gate().token().identity(), preparer, this::catalog, this::renewView);
+    this.schemas = new SessionSchemas(preparer, this::catalog, role, this::renewView);
+    this.options =
+        new SessionOptions(services, settings, preparer, modes, role, schemas, this::showSettings);
+    this.changes = new SettingChanges(options, modes, effects);
+    this.control = new OtherSessions(this, modes.gate(), resources, services, transactions);
+    this.view = newView();
+  }
+
+  long sessionId() {
+    return status.id();
+  }
+
+  /** The current schema. */
+  String schema() {
+    return schemas.current();
+  }
+
+  /** The current role. */
+  String role() {
+    return role.current();
+  }
+
+  SessionRole roles() {
+    return role;
+  }
+
+  SessionSchemas schemas() {
+    return schemas;
+  }
+
+  SessionOptions options() {
+    return options;
+  }
+
+  SettingChanges changes() {
+    return changes;
+  }
+
+  SessionView view() {
+    return view;
+  }
+
+  /** Conversions of values in the session's time zone. */
+  ValueConversion values() {
+    return values;
+  }
+
+  /** The catalog that the next statement sees. */
+  Catalog catalog() {
+    Transaction transaction = transactions.open();
+    return transaction == null ? services.engine().catalog() : transaction.catalog();
+  }
+
+  /** The plan of a statement whose parameters have other types; see {@link ParameterBinder}. */
+  PreparedPlan planWithCasts(PreparedPlan plan, ParameterCasts casts, @Nullable PreparedPlan own) {
+    return preparer.withCasts(plan, casts, catalog(), schema(), transactions.open(), own);
+  }
+
+  /** Lets statements and other threads see the settings as they are now. */
+  private void showSettings() {
+    status.show(settings);
+    if (status.idleTransactionLimitMillis() > 0) {
+      services.registry().watchIdleTransactions();
+    }
+    view = newView();
+    values =
+        values.in(
+            settings.datetimeInput(
+                services.clock(), SettingDefinition.hasStandardSign(options::get)));
+  }
+
+  private void renewView() {
+    view = newView();
+  }
+
+  private SessionView newView() {
+    return new SessionView(
+        role.current(),
+        role.user(),
+        schema(),
+        services.databaseName(),
+        services.version(),
+        settings.zone(),
+        settings.dateOrder(),
+        options::get,
+        sequences,
+        control);
+  }
+}

@@ -1,0 +1,14 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.lock.SessionLocks;
+
+/** What a session holds on behalf of its statements, and the limits of those. */
+record SessionResources(
+    StatementLimits limits,
+    SessionLockWaits lockWaits,
+    SessionLocks locks,
+    SessionSubscriptions channels,
+    TemporaryTables temporaryTables,
+    DeferredTriggers deferredTriggers,
+    PlanningWatch planning,
+    StatementRecorder recorder) {}

@@ -1,0 +1,18 @@
+package io.phenixdb.executor.connection;
+
+import io.phenixdb.executor.routine.RoutineRunner;
+import io.phenixdb.executor.session.CommandContext;
+import java.util.function.Function;
+
+/**
+ * What running a statement needs of its session.
+ *
+ * @param routines creates the runner of a statement's routines and triggers
+ * @param commands creates the context of a command
+ */
+record StatementHost(
+    SessionGate gate,
+    SessionEnvironment environment,
+    SessionResources resources,
+    Function<RunningStatement, RoutineRunner> routines,
+    Function<RunningStatement, CommandContext> commands) {}
