@@ -8,7 +8,6 @@ import io.phenixdb.benchmarks.report.ResultTable;
 import io.phenixdb.benchmarks.suite.AnalyticScale;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.BenchmarkSuite;
-import io.phenixdb.benchmarks.suite.BenchmarkSuites;
 import io.phenixdb.benchmarks.suite.LargeScale;
 import io.phenixdb.benchmarks.suite.Scale;
 import io.phenixdb.benchmarks.suite.Workbench;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.phenixdb.benchmarks.suite.Benchmark;
-import io.phenixdb.benchmarks.suite.BenchmarkSuites;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,7 +5,7 @@ import io.phenixdb.cluster.balance.NodeState;
 import io.phenixdb.cluster.balance.ShardState;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.report.ShardUsage;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

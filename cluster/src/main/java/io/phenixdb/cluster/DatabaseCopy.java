@@ -1,14 +1,14 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.backup.BackupRestore;
-import io.phenixdb.storage.crypt.KeyHandover;
+import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.manifest.DurableFiles;
-import io.phenixdb.storage.manifest.ManifestFile;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
+import io.phenixdb.storage.tier.encryption.KeyHandover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.ShardUsage;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

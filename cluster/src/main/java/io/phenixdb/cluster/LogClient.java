@@ -1,8 +1,8 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

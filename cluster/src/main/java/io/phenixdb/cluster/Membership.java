@@ -2,11 +2,11 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
-import io.phenixdb.storage.manifest.DurableFiles;
-import io.phenixdb.storage.manifest.ManifestFile;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

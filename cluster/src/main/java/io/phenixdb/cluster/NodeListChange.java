@@ -3,7 +3,7 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.report.ShardUsage;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;

@@ -1,11 +1,11 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.crypt.PemIdentity;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
+import io.phenixdb.storage.tier.encryption.PemIdentity;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;

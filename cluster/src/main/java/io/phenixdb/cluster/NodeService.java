@@ -1,8 +1,8 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
-import io.phenixdb.storage.manifest.ManifestFile;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.ManifestFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

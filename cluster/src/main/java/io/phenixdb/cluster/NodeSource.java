@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.SharedLog;
-import io.phenixdb.storage.protocol.Since;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;

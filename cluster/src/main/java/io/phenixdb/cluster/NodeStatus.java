@@ -1,6 +1,6 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.protocol.Since;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

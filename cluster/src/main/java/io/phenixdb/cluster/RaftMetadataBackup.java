@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

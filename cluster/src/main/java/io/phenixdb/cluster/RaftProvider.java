@@ -3,8 +3,8 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterProvider;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 

@@ -1,21 +1,25 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.proxy.StorageProtocol;
+import io.phenixdb.cluster.rpc.RpcNode;
+import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.ShardHosting;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardReplica;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardReplica;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -214,5 +218,11 @@ final class RaftShards implements ShardHosting {
     if (attached != null) {
       attached.replicas().close();
     }
+  }
+
+  @Override
+  public NodeCalls newCalls(
+      List<Class<?>> services, NodeCalls.MessageClock clock, Executor threads) {
+    return new RpcNode(this, StorageProtocol.with(services), clock, threads);
   }
 }

@@ -3,7 +3,7 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.crypt.PemIdentity;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.tier.encryption.PemIdentity;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.engine.report.ShardReplica;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
-import io.phenixdb.storage.report.ShardReplica;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.engine.ReplicaEngines;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -3,9 +3,9 @@ package io.phenixdb.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.cluster.balance.Step;
+import io.phenixdb.storage.engine.report.ShardDecision;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.ShardDecision;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.protocol.WireName;
-import io.phenixdb.storage.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.runtime.protocol.WireName;
 import org.jspecify.annotations.Nullable;
 
 /** What nodes ask each other about the placement of shards; see docs/formats/shard-groups.md. */

@@ -1,10 +1,10 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.report.ShardDecision;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.report.ShardDecision;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.wire.Codecs;
+import io.phenixdb.storage.shard.wire.Codecs;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

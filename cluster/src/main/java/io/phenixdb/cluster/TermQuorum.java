@@ -1,6 +1,6 @@
 package io.phenixdb.cluster;
 
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.storage.manifest.ManifestFile;
+import io.phenixdb.storage.log.manifest.ManifestFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.state.HybridClock;
+import io.phenixdb.storage.table.state.HybridClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

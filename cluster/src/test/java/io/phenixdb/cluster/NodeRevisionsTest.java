@@ -2,8 +2,8 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.storage.protocol.Since;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.runtime.protocol.Since;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

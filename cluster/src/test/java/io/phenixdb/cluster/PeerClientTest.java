@@ -2,8 +2,8 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

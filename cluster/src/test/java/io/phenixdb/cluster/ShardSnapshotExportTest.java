@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

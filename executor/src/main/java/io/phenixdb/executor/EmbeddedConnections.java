@@ -1,6 +1,6 @@
 package io.phenixdb.executor;
 
-import io.phenixdb.executor.avatica.EmbeddedDatabases;
+import io.phenixdb.executor.connection.avatica.EmbeddedDatabases;
 
 /**
  * The databases that the JDBC driver opens in this process; the driver finds it by {@code

@@ -1,15 +1,16 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.adapter.file.FileColumnsRule;
-import io.phenixdb.planner.adapter.file.FileRewriter;
-import io.phenixdb.planner.adapter.file.FileRule;
-import io.phenixdb.planner.adapter.pgm.PgmRules;
-import io.phenixdb.planner.changes.ChangesRewriter;
-import io.phenixdb.planner.changes.ChangesRule;
-import io.phenixdb.planner.convert.GraphSupport;
-import io.phenixdb.planner.file.FileTables;
-import io.phenixdb.planner.graph.GraphTableRewriter;
-import io.phenixdb.planner.query.QueryPlanning;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.optimizer.adapter.file.FileColumnsRule;
+import io.phenixdb.planner.optimizer.adapter.file.FileRewriter;
+import io.phenixdb.planner.optimizer.adapter.file.FileRule;
+import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
+import io.phenixdb.planner.rewrite.changes.ChangesRewriter;
+import io.phenixdb.planner.rewrite.changes.ChangesRule;
+import io.phenixdb.planner.rewrite.graph.GraphTableRewriter;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.statement.query.GraphSupport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

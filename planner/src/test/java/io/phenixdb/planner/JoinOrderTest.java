@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.planner.physical.JoinKind;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.statistics.ColumnStatistics;
+import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,7 +2,7 @@ package io.phenixdb.planner;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,13 +1,15 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.expression.ConstantEvaluation;
-import io.phenixdb.planner.file.FileTables;
-import io.phenixdb.planner.literal.LiteralTemplate;
-import io.phenixdb.planner.literal.TemplatePlan;
-import io.phenixdb.planner.statistics.ColumnStatistics;
-import io.phenixdb.planner.statistics.TableStatistics;
+import io.phenixdb.planner.cache.literal.LiteralTemplate;
+import io.phenixdb.planner.cache.literal.TemplatePlan;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.catalog.statistics.TableStatistics;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Dialect;

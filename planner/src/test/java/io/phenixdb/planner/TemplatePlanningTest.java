@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.statistics.ColumnStatistics;
+import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;

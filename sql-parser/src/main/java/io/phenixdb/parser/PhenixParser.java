@@ -1,6 +1,7 @@
 package io.phenixdb.parser;
 
 import io.phenixdb.parser.dml.CopyStatement;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.grammar.ParserFactory;
 import io.phenixdb.parser.grammar.ParserFactory.Goal;
 import io.phenixdb.parser.tree.Statement;

@@ -1,6 +1,7 @@
 package io.phenixdb.parser;
 
 import io.phenixdb.parser.access.OwnerParser;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
 import io.phenixdb.parser.text.TokenCursor;

@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.StatementEnds;
 import io.phenixdb.parser.text.TextPositions;

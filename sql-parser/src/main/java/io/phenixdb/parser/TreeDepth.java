@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

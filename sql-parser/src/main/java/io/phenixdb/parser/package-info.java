@@ -2,7 +2,7 @@
  * From SQL text to syntax trees, and back to canonical text.
  *
  * <p>In: text of at most 16 MiB. Out: Calcite's {@code SqlNode}s for queries and expressions, nodes
- * of our own for everything else, or a {@link io.phenixdb.parser.ParseError}. {@link
+ * of our own for everything else, or a {@link io.phenixdb.parser.error.ParseError}. {@link
  * io.phenixdb.parser.PhenixParser} is the way in, {@link io.phenixdb.parser.CanonicalText} the way
  * back.
  *

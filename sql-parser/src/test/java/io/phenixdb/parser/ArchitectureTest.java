@@ -17,7 +17,7 @@ class ArchitectureTest {
 
   @Test
   void packagesHaveNoCycles() {
-    slices().matching("io.phenixdb.parser.(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test

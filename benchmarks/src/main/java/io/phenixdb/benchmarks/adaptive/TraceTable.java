@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.adaptive;
 
 import io.phenixdb.benchmarks.measure.Latencies;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -12,9 +12,9 @@ import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.report.TierMove;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.report.TierMove;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

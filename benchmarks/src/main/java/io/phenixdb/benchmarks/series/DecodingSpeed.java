@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.series;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.codec.BlockCodec;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.codec.BlockCodec;
+import io.phenixdb.storage.column.type.DataType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,12 +7,12 @@ import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.file.LocalDisk;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.FileCommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.util.List;
 
 /** Time from handing a record to the write-ahead log to its acknowledgement, without a sync. */

@@ -1,8 +1,8 @@
 package io.phenixdb.benchmarks.text;
 
-import io.phenixdb.storage.text.EnglishWords;
-import io.phenixdb.storage.text.TextAnalyzer;
-import io.phenixdb.storage.text.TextLanguage;
+import io.phenixdb.storage.index.text.EnglishWords;
+import io.phenixdb.storage.index.text.TextAnalyzer;
+import io.phenixdb.storage.index.text.TextLanguage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

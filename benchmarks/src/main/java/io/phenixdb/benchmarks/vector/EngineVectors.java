@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.vector;
 
 import io.phenixdb.benchmarks.engine.SqlEngines;
-import io.phenixdb.storage.vector.RowFilter;
-import io.phenixdb.storage.vector.VectorIndex;
-import io.phenixdb.storage.vector.VectorMatches;
+import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.VectorIndex;
+import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.stream.LongStream;
 
 /** One of our own indexes, called as the executor calls it. */

@@ -1,16 +1,16 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.executor.copy.FileExport;
-import io.phenixdb.executor.copy.FileImport;
-import io.phenixdb.executor.mirror.TierMirrors;
+import io.phenixdb.executor.command.statistics.SampledStatistics;
+import io.phenixdb.executor.file.copy.FileExport;
+import io.phenixdb.executor.file.copy.FileImport;
+import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.executor.statistics.SampledStatistics;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.report.ColumnCompression;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.report.ColumnCompression;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

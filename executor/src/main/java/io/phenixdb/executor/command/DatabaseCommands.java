@@ -2,7 +2,7 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 

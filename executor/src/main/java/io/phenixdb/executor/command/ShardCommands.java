@@ -6,7 +6,7 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SystemSetting;
-import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Distribution;

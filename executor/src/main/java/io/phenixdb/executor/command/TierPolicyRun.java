@@ -3,14 +3,14 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.planner.tiering.TierRules;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.planner.rewrite.tiering.TierRules;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import java.util.List;
 import java.util.function.Supplier;
 

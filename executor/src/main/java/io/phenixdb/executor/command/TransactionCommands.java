@@ -4,7 +4,7 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.command.Command;
+import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;

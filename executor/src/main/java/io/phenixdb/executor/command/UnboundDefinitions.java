@@ -1,10 +1,10 @@
 package io.phenixdb.executor.command;
 
-import io.phenixdb.planner.GeneratedKeys;
-import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.StatementPlanner;
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;

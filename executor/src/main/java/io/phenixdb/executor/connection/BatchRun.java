@@ -2,12 +2,12 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.session.ValueConversion;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,16 +1,16 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.conversion.OwnTypes;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.conversion.OwnTypes;
 import io.phenixdb.planner.CalcitePlanner;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.type.CastContext;
-import io.phenixdb.planner.type.Casts;
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

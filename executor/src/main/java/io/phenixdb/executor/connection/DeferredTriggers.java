@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.routine.RoutineRunner;
-import io.phenixdb.executor.routine.TriggerCall;
+import io.phenixdb.executor.command.routine.RoutineRunner;
+import io.phenixdb.executor.command.routine.TriggerCall;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;

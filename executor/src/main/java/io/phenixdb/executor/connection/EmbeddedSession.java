@@ -1,19 +1,19 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.lock.SessionLocks;
-import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.command.routine.RoutineCache;
+import io.phenixdb.executor.command.routine.RoutineRunner;
+import io.phenixdb.executor.expression.lock.SessionLocks;
+import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
-import io.phenixdb.executor.routine.RoutineCache;
-import io.phenixdb.executor.routine.RoutineRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.session.transaction.TransactionMachine;
+import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.transaction.TransactionMachine;
-import io.phenixdb.executor.transaction.TransactionalSession;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;

@@ -4,13 +4,13 @@ import io.phenixdb.executor.connection.StatementExecutor.Limits;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.command.StatementTag;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.StatementTag;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

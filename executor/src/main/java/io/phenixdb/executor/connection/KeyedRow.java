@@ -1,15 +1,15 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.connection.PreparedPlan.QueryBody;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,13 +2,13 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.SessionRegistry;
-import io.phenixdb.planner.builtin.CatalogFunction;
-import io.phenixdb.planner.builtin.LockFunction;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.builtin.SessionFunction;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.physical.Effects;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.LockFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Effects;
 
 /** Whether a statement that comes outside of a transaction belongs on the leader of a cluster. */
 public enum LeaderNeed {

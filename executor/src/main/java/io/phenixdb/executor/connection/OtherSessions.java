@@ -2,7 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
-import io.phenixdb.executor.lock.SessionLocks;
+import io.phenixdb.executor.expression.lock.SessionLocks;
 import io.phenixdb.executor.session.ExportedSnapshots;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.SessionRegistry;

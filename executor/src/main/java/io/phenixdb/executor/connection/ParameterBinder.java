@@ -1,15 +1,15 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.conversion.JavaValueTypes;
-import io.phenixdb.executor.conversion.OwnTypes;
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.planner.parameter.ParameterCasts;
-import io.phenixdb.planner.parameter.ParameterUse;
-import io.phenixdb.planner.type.Casts;
+import io.phenixdb.executor.session.conversion.JavaValueTypes;
+import io.phenixdb.executor.session.conversion.OwnTypes;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.planner.cache.parameter.ParameterCasts;
+import io.phenixdb.planner.cache.parameter.ParameterUse;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;

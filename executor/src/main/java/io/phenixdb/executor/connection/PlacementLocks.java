@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.TableDefinition;

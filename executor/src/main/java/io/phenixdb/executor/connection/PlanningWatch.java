@@ -2,7 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.parser.CancelPoint;
+import io.phenixdb.parser.error.CancelPoint;
 import java.time.Clock;
 import java.util.function.Supplier;
 

@@ -1,22 +1,22 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.metrics.StatementKind;
+import io.phenixdb.executor.monitor.metrics.StatementKind;
+import io.phenixdb.executor.monitor.workload.PlanLearning;
+import io.phenixdb.executor.monitor.workload.StatementTracker;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.session.CommandRunner;
-import io.phenixdb.executor.workload.PlanLearning;
-import io.phenixdb.executor.workload.StatementTracker;
-import io.phenixdb.planner.GeneratedKeys;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.parameter.ParameterCasts;
-import io.phenixdb.planner.physical.Effects;
-import io.phenixdb.planner.physical.FileReads;
-import io.phenixdb.planner.statistics.Corrections;
+import io.phenixdb.planner.cache.parameter.ParameterCasts;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.statistics.Corrections;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.physical.Effects;
+import io.phenixdb.planner.plan.physical.FileReads;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 
 /** Counts the rows of a result and cuts it off where the client wants no more. */
 final class RowLimit {

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Databases;
@@ -12,10 +12,10 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSettings;
-import io.phenixdb.planner.PlanningContext;
 import io.phenixdb.planner.StatementPlanner;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;

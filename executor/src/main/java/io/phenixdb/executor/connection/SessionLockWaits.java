@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.lock.LockMonitor;
+import io.phenixdb.executor.expression.lock.LockMonitor;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.LockWait;

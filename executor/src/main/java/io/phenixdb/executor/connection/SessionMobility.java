@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.planner.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
 import org.jspecify.annotations.Nullable;
 

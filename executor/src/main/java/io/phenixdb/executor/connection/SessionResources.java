@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.lock.SessionLocks;
+import io.phenixdb.executor.expression.lock.SessionLocks;
 
 /** What a session holds on behalf of its statements, and the limits of those. */
 record SessionResources(

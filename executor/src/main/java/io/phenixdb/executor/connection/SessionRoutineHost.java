@@ -1,18 +1,18 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.command.SettingCommands;
+import io.phenixdb.executor.command.routine.RoutineHost;
+import io.phenixdb.executor.command.routine.TriggerCall;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Notice;
-import io.phenixdb.executor.routine.RoutineHost;
-import io.phenixdb.executor.routine.TriggerCall;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;

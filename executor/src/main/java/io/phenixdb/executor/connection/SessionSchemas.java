@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.setting.SearchPath;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

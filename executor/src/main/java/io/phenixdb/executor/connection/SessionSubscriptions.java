@@ -1,10 +1,10 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.expression.SessionChannels;
-import io.phenixdb.executor.notification.Channels;
-import io.phenixdb.executor.notification.Inbox;
-import io.phenixdb.executor.notification.Notification;
-import io.phenixdb.executor.transaction.TransactionEffects;
+import io.phenixdb.executor.expression.notification.Channels;
+import io.phenixdb.executor.expression.notification.Inbox;
+import io.phenixdb.executor.expression.notification.Notification;
+import io.phenixdb.executor.session.transaction.TransactionEffects;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.TokenDefinition;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.TokenDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

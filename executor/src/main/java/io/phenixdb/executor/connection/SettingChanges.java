@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.session.transaction.TransactionEffects;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.transaction.TransactionEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.routine.RoutineRunner;
+import io.phenixdb.executor.command.routine.RoutineRunner;
 import io.phenixdb.executor.session.CommandContext;
 import java.util.function.Function;
 

@@ -2,7 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementResources;
-import io.phenixdb.executor.spill.SpillFiles;
+import io.phenixdb.executor.operator.spill.SpillFiles;
 
 /** The memory, threads and time that the statements of a session get. Confined to the session. */
 final class StatementLimits {

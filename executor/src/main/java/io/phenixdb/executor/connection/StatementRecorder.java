@@ -1,11 +1,11 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.explain.PlanText;
+import io.phenixdb.executor.operator.explain.PlanText;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementHistory;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.TimeUnit;

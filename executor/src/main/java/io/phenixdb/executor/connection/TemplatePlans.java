@@ -1,12 +1,12 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.ValueConversion;
-import io.phenixdb.planner.literal.LiteralTemplate;
-import io.phenixdb.planner.selectivity.ValueEstimates;
-import io.phenixdb.planner.type.ArrayShapes;
+import io.phenixdb.planner.cache.literal.LiteralTemplate;
+import io.phenixdb.planner.logical.type.ArrayShapes;
+import io.phenixdb.planner.optimizer.selectivity.ValueEstimates;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

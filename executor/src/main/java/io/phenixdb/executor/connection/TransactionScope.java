@@ -1,10 +1,10 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.ExportedSnapshots;
+import io.phenixdb.executor.session.transaction.TransactionEffects;
+import io.phenixdb.executor.session.transaction.TransactionMachine;
+import io.phenixdb.executor.session.transaction.TransactionState;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.transaction.TransactionEffects;
-import io.phenixdb.executor.transaction.TransactionMachine;
-import io.phenixdb.executor.transaction.TransactionState;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;

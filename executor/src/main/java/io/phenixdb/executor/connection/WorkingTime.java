@@ -1,6 +1,6 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.executor.parallel.CpuClock;
+import io.phenixdb.executor.operator.parallel.CpuClock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

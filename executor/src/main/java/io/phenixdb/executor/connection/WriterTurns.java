@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection;
 
-import io.phenixdb.planner.physical.ModifyPlan;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.engine.CommitWait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.planner.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Computes PostgreSQL's functions about the objects of the catalog that a statement sees. */

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 
 /** An input column as it is. */
 public record ColumnEvaluator(int index, DataType type) implements Evaluator {

@@ -2,11 +2,11 @@ package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

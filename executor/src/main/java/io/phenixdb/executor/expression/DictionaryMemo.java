@@ -1,7 +1,7 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

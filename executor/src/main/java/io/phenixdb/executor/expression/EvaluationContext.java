@@ -1,11 +1,11 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.storage.engine.SequencePlace;
-import io.phenixdb.storage.read.LearnedEdges;
-import io.phenixdb.storage.read.TextReader;
-import io.phenixdb.storage.text.QueryText;
+import io.phenixdb.storage.engine.read.LearnedEdges;
+import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.index.text.QueryText;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 
 /** Computes a value once, and appends it to the input of an expression that reads it repeatedly. */
 public record LetEvaluator(Evaluator bound, Evaluator body) implements Evaluator {

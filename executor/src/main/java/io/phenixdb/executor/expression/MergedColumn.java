@@ -1,12 +1,12 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullBits;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

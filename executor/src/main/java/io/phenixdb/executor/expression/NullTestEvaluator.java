@@ -1,9 +1,9 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 
 /** IS NULL, IS TRUE and their kin: tests whose result is never NULL. */
 public record NullTestEvaluator(Evaluator operand, Test test) implements Evaluator {

@@ -1,14 +1,14 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullBits;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;

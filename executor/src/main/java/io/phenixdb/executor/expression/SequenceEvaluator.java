@@ -1,10 +1,10 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 
 /** The next value of a sequence, one for each row, taken from the sequence in one go. */
 public record SequenceEvaluator(long sequenceId, DataType type) implements Evaluator {

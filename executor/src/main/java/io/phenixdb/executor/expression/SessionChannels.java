@@ -1,6 +1,6 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.executor.notification.Notification;
+import io.phenixdb.executor.expression.notification.Notification;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.executor.lock.SessionLocks;
+import io.phenixdb.executor.expression.lock.SessionLocks;
 import io.phenixdb.storage.engine.Transaction;
 import java.time.Instant;
 import java.util.List;

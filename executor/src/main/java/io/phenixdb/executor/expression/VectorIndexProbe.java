@@ -1,6 +1,6 @@
 package io.phenixdb.executor.expression;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 
 /** A vector index as the statement's transaction sees it, to ask how well it answers. */
 public interface VectorIndexProbe {

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BatchCursor;
 
 /** The rows of files, those of one file after those of another. */
 public interface FileCursor extends BatchCursor {

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.planner.file.FileRequest;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;

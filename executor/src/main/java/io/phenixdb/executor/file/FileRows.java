@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 
 /** The rows of one file, one by one. Confined to one thread; closing it closes the file. */
 public interface FileRows extends AutoCloseable {

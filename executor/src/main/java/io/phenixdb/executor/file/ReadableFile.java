@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.planner.file.FileTable;
+import io.phenixdb.planner.catalog.file.FileTable;
 import java.time.ZoneId;
 
 /** A file whose rows can be read, any number of times. Immutable and thread-safe. */

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import org.jspecify.annotations.Nullable;
 
 /** Rows as records of a text, without the line ends behind them. Confined to one thread. */

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.io.IOException;
 
 /** Writes rows to a file of one kind. Confined to one thread; does not close its target. */

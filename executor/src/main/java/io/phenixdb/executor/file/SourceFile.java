@@ -1,11 +1,11 @@
 package io.phenixdb.executor.file;
 
 import com.github.luben.zstd.ZstdInputStream;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

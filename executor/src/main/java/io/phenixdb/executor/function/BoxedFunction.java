@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function;
 
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

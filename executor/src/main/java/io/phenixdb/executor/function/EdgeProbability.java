@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.function;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

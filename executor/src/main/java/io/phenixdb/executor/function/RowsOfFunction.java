@@ -1,6 +1,6 @@
 package io.phenixdb.executor.function;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import java.util.List;
 
 /** The rows of a table function for one input row after the other. Confined to one run. */

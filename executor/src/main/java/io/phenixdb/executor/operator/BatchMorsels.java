@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.RowSizes;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.RowSizes;
 import org.jspecify.annotations.Nullable;
 
 /**

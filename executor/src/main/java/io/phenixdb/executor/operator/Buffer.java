@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 
 /**
  * Memory that one run of an operator holds: reserved as it grows, given back at once at the end. An

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.physical.ModifyPlan;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.function.BiConsumer;
 
 /** An INSERT, UPDATE, DELETE or MERGE, compiled once and run many times. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.BatchCursor;
 
 /**
  * A query, compiled once and opened many times. Immutable and thread-safe.

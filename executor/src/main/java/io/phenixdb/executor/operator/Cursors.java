@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.Iterator;

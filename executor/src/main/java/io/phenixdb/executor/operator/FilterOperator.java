@@ -2,8 +2,8 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /** Rows for which a condition is true; columns are gathered only when somebody reads them. */

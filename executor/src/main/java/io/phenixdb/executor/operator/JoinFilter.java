@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.hash.KeyIndex;
+import io.phenixdb.executor.value.hash.KeyIndex;
 import org.jspecify.annotations.Nullable;
 
 /**

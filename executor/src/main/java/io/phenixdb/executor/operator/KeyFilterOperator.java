@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.hash.KeyIndex;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.executor.value.hash.KeyIndex;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

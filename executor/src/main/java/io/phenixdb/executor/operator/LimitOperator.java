@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /** The first rows after an offset; stops reading as soon as it has them. */

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BatchCursor;
 
 /**
  * The result of an operator cut into parts that threads may read at the same time. The parts are

@@ -4,11 +4,11 @@ import io.phenixdb.executor.expression.VectorIndexProbe;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.VectorReader;
-import io.phenixdb.storage.type.DataType;
 
 /** A vector index that a function names, under a transaction. */
 record NamedVectorIndex(VectorReader reader, DataType vectorType) implements VectorIndexProbe {

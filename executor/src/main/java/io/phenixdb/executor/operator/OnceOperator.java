@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled operator. Immutable and thread-safe: opened any number of times, even at once. */

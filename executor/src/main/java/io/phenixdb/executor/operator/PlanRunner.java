@@ -1,17 +1,17 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.physical.ModifyPlan;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.ReferentialUpdate;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Runs physical plans; {@code compile.PlanCompiler} is the implementation. Thread-safe.
+ * Runs physical plans; {@code compiler.PlanCompiler} is the implementation. Thread-safe.
  *
  * <p>Compile what runs more than once: opening a compiled point lookup costs well below a
  * microsecond, compiling it costs several.

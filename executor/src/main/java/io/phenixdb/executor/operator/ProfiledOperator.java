@@ -1,10 +1,10 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.explain.OperatorProfile;
-import io.phenixdb.executor.explain.QueryProfile;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.executor.operator.explain.OperatorProfile;
+import io.phenixdb.executor.operator.explain.QueryProfile;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /**

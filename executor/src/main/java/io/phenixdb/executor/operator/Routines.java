@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.planner.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**

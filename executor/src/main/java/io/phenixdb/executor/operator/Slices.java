@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.RowSizes;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.RowSizes;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out a large batch in pieces of the usual size, and frees its memory at the end. */

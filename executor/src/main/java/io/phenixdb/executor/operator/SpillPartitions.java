@@ -1,11 +1,11 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.hash.RowPartitioner;
-import io.phenixdb.executor.spill.SpillFile;
+import io.phenixdb.executor.operator.spill.SpillFile;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.hash.RowPartitioner;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 

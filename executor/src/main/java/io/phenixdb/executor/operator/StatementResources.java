@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.parallel.WorkerPool;
-import io.phenixdb.executor.spill.SpillFiles;
+import io.phenixdb.executor.operator.parallel.WorkerPool;
+import io.phenixdb.executor.operator.spill.SpillFiles;
 
 /**
  * What a statement may use. Thread-safe; whoever made it closes it after the result.

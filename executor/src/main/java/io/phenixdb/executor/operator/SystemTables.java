@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.CatalogCalls;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.Arrays;
 import java.util.List;

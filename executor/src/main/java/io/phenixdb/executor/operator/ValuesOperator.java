@@ -2,9 +2,9 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.explain.QueryProfile;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.setting.SystemSettings;
-import io.phenixdb.executor.value.DefinitionConstants;
-import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.executor.value.codec.DefinitionConstants;
 import io.phenixdb.planner.StatementPlanner;
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.definition.ConstantTexts;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.PlannedStatement;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
 import java.io.InputStream;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.TokenDefinition;
-import io.phenixdb.storage.access.TokenLimits;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.TokenDefinition;
+import io.phenixdb.storage.catalog.access.TokenLimits;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

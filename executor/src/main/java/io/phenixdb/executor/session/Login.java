@@ -1,13 +1,13 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.token.SignedTokens;
+import io.phenixdb.executor.session.token.SignedTokens;
 import io.phenixdb.parser.text.SecretMasking;
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.PasswordVerifier;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.ScramVerifier;
-import io.phenixdb.storage.access.TokenDefinition;
-import io.phenixdb.storage.access.TokenLimits;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PasswordVerifier;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.ScramVerifier;
+import io.phenixdb.storage.catalog.access.TokenDefinition;
+import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.command.Command;
-import io.phenixdb.planner.command.NamedStatement;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;

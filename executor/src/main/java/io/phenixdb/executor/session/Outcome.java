@@ -1,6 +1,6 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.GeneratedKeys;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
 /**
@@ -12,7 +12,7 @@ public interface PreparedStatement extends AutoCloseable {
 
   String sql();
 
-  /** What it does, as {@link io.phenixdb.planner.command.StatementTag} says it. */
+  /** What it does, as {@link io.phenixdb.planner.plan.command.StatementTag} says it. */
   String tag();
 
   /** Types of the parameters in order. */

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
 
 /** A session that prepares every statement through {@link #prepare(String, Preparation)}. */
 public interface PreparingSession extends Session {

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.notification.Inbox;
+import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.catalog.Dialect;
@@ -39,7 +39,8 @@ public interface Session extends AutoCloseable {
   }
 
   /** Prepares a statement whose generated keys are wanted. */
-  PreparedStatement prepare(String sql, io.phenixdb.planner.GeneratedKeys generatedKeys);
+  PreparedStatement prepare(
+      String sql, io.phenixdb.planner.catalog.context.GeneratedKeys generatedKeys);
 
   /** Prepares a statement with all options. */
   default PreparedStatement prepare(String sql, Preparation how) {

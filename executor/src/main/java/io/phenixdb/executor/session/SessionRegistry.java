@@ -1,9 +1,9 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.lock.LockMonitor;
-import io.phenixdb.executor.notification.Channels;
-import io.phenixdb.executor.token.TokenSessions;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.executor.expression.lock.LockMonitor;
+import io.phenixdb.executor.expression.notification.Channels;
+import io.phenixdb.executor.session.token.TokenSessions;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.access.ScramVerifier;
+import io.phenixdb.storage.catalog.access.ScramVerifier;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

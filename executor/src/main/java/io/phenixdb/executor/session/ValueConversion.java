@@ -1,9 +1,9 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

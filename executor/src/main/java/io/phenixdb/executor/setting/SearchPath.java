@@ -1,8 +1,8 @@
 package io.phenixdb.executor.setting;
 
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

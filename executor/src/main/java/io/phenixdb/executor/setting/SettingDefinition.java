@@ -1,8 +1,8 @@
 package io.phenixdb.executor.setting;
 
-import io.phenixdb.executor.value.DateStyle;
-import io.phenixdb.executor.value.IntervalStyle;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.executor.value.codec.DateStyle;
+import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;

@@ -1,17 +1,17 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.command.time.AggregateRefresh;
+import io.phenixdb.executor.command.time.BackgroundRefresh;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.time.AggregateRefresh;
-import io.phenixdb.executor.time.BackgroundRefresh;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.Staleness;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.engine.read.Staleness;
 
 /** Rows about continuous aggregates. */
 final class AggregateRows {

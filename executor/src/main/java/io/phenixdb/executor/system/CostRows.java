@@ -1,14 +1,14 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.cost.Account;
-import io.phenixdb.executor.cost.CostForecast;
-import io.phenixdb.executor.cost.PlacementPlan;
-import io.phenixdb.executor.cost.Prices;
-import io.phenixdb.executor.cost.Usage;
-import io.phenixdb.executor.cost.UsageSample;
 import io.phenixdb.executor.monitor.Monitor;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.storage.report.SegmentLoad;
+import io.phenixdb.executor.monitor.cost.Account;
+import io.phenixdb.executor.monitor.cost.CostForecast;
+import io.phenixdb.executor.monitor.cost.PlacementPlan;
+import io.phenixdb.executor.monitor.cost.Prices;
+import io.phenixdb.executor.monitor.cost.Usage;
+import io.phenixdb.executor.monitor.cost.UsageSample;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.storage.engine.report.SegmentLoad;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.postgres.SnapshotState;
-import io.phenixdb.planner.dump.DumpScript;
-import io.phenixdb.planner.dump.DumpStep;
+import io.phenixdb.planner.printer.dump.DumpScript;
+import io.phenixdb.planner.printer.dump.DumpStep;
 
 /** The rows of sys.dump. Stateless. */
 final class DumpRows {

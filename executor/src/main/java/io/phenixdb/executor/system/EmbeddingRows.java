@@ -1,6 +1,6 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.embedding.FillStatus;
+import io.phenixdb.executor.command.embedding.FillStatus;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;

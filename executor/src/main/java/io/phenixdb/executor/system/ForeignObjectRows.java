@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.planner.access.AccessCheck;
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
 
 /** Rows of information_schema about foreign servers and tables. None of them has a password. */
 final class ForeignObjectRows {

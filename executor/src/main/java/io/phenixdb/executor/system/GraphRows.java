@@ -1,17 +1,17 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.planner.ddl.graph.GraphText;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.planner.statement.ddl.graph.GraphText;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.GraphReader;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.read.GraphReader;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.report.EngineMetrics.CacheUse;
-import io.phenixdb.storage.report.SegmentHeat;
-import io.phenixdb.storage.report.TierMove;
+import io.phenixdb.storage.engine.report.EngineMetrics.CacheUse;
+import io.phenixdb.storage.engine.report.SegmentHeat;
+import io.phenixdb.storage.engine.report.TierMove;
 
 /** Rows about how tables are read, and where that has put their rows. */
 final class HeatRows {

@@ -1,15 +1,15 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.RoleDefinition.Membership;
-import io.phenixdb.storage.access.RowPolicy;
-import io.phenixdb.storage.access.RowSecurity;
-import io.phenixdb.storage.access.TokenDefinition;
-import io.phenixdb.storage.access.TokenLimits;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SecuredObjects;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RoleDefinition.Membership;
+import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.catalog.access.RowSecurity;
+import io.phenixdb.storage.catalog.access.TokenDefinition;
+import io.phenixdb.storage.catalog.access.TokenLimits;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Objects;

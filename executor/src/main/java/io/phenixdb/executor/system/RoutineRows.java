@@ -3,14 +3,14 @@ package io.phenixdb.executor.system;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

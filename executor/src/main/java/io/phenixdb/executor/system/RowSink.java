@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

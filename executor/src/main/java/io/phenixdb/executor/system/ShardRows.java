@@ -1,16 +1,16 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardInfo;
-import io.phenixdb.storage.report.ShardMove;
-import io.phenixdb.storage.report.ShardReplica;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardInfo;
+import io.phenixdb.storage.engine.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardReplica;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

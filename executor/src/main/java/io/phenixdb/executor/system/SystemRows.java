@@ -2,8 +2,8 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.tuning.Advice;
-import io.phenixdb.executor.tuning.Advisor;
-import io.phenixdb.executor.tuning.DecisionLog;
-import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.monitor.tuning.Advice;
+import io.phenixdb.executor.monitor.tuning.Advisor;
+import io.phenixdb.executor.monitor.tuning.DecisionLog;
+import io.phenixdb.executor.value.codec.DateTimes;
 
 /** The rows of the advisor and the tuner. */
 public record TuningRows(Advisor advisor, DecisionLog log) {

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.value.extended.StandardTypes;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.StandardTypes;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.sql.Types;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.TypeDefinition;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.DateTimes;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableUpkeep;
 import java.time.ZoneId;

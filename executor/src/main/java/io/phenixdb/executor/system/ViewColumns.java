@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 
 /** The data exceptions that many evaluators raise, each worded in one place. */
 public final class Errors {
@@ -34,7 +34,8 @@ public final class Errors {
   }
 
   /** A text is no date, time or interval, for a reason. */
-  static DatabaseException badDatetime(SqlState state, String text, DataType type, String reason) {
+  public static DatabaseException badDatetime(
+      SqlState state, String text, DataType type, String reason) {
     return new DatabaseException(
         state, "'" + shorten(text) + "' is no value of " + type + ": " + reason);
   }

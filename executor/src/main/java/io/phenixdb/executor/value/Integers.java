@@ -1,6 +1,6 @@
 package io.phenixdb.executor.value;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 
 /** Ranges of the integer types. */
 public final class Integers {

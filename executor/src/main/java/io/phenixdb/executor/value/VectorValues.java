@@ -1,9 +1,9 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.VectorElement;
 
 /** Checks of vector components: finite, and representable in the declared element type. */
 public final class VectorValues {

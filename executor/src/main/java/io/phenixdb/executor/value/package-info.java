@@ -1,6 +1,5 @@
 /**
- * Single values: their text, order, decimal arithmetic and boxed form. The lowest layer of the
- * executor; uses storage's types, batches and errors.
+ * Boxed values, whole columns and the errors of values.
  *
  * <p>Internal: not part of the public API.
  */

@@ -13,7 +13,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.state.CommitSignal;
+import io.phenixdb.storage.table.state.CommitSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,11 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.command.time.BackgroundRefresh;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.time.BackgroundRefresh;
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.SqlState;

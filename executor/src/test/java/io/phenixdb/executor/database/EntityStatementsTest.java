@@ -10,7 +10,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;

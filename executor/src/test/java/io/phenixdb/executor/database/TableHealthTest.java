@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.phenixdb.executor.health.DataHealth;
+import io.phenixdb.executor.monitor.health.DataHealth;
+import io.phenixdb.executor.monitor.tuning.DecisionLog;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.tuning.DecisionLog;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.health.DataHealth;
+import io.phenixdb.executor.monitor.health.DataHealth;
+import io.phenixdb.executor.monitor.tuning.DecisionLog;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.tuning.DecisionLog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.TableStorage;
-import io.phenixdb.storage.vector.VectorIndexStatus;
+import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -9,15 +9,15 @@ import static io.phenixdb.executor.fixture.Plans.constant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.fixture.Values;
-import io.phenixdb.planner.builtin.ArithmeticOperator;
-import io.phenixdb.planner.builtin.MathFunction;
-import io.phenixdb.planner.builtin.NumberFunction;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.builtin.ValueFunction;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.MathFunction;
+import io.phenixdb.planner.catalog.builtin.NumberFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -116,11 +116,13 @@ class ArithmeticTest {
   void valuesBehindNullsNeverOverflowOrDivide() {
     DataType type = DataType.BIGINT;
     var garbage =
-        new io.phenixdb.storage.batch.LongColumn(
+        new io.phenixdb.storage.column.batch.LongColumn(
             type, new long[] {Long.MAX_VALUE, 7}, new long[] {1}, 2);
     var other =
-        new io.phenixdb.storage.batch.LongColumn(type, new long[] {Long.MAX_VALUE, 1}, null, 2);
-    var zeros = new io.phenixdb.storage.batch.LongColumn(type, new long[2], new long[] {3}, 2);
+        new io.phenixdb.storage.column.batch.LongColumn(
+            type, new long[] {Long.MAX_VALUE, 1}, null, 2);
+    var zeros =
+        new io.phenixdb.storage.column.batch.LongColumn(type, new long[2], new long[] {3}, 2);
     Batch batch = Batch.of(2, garbage, other, zeros);
     Expression sum = call(ArithmeticOperator.ADD, type, column(0, type), column(1, type));
     assertEquals(java.util.Arrays.asList(null, 8L), evaluate(sum, batch));
@@ -136,10 +138,12 @@ class ArithmeticTest {
           List.of(ArithmeticOperator.DIVIDE, ArithmeticOperator.MODULO)) {
         Expression zero =
             constant(
-                type.layout() == io.phenixdb.storage.type.Layout.DOUBLE ? (Object) 0.0 : 0, type);
+                type.layout() == io.phenixdb.storage.column.type.Layout.DOUBLE ? (Object) 0.0 : 0,
+                type);
         Expression one =
             constant(
-                type.layout() == io.phenixdb.storage.type.Layout.DOUBLE ? (Object) 1.0 : 1, type);
+                type.layout() == io.phenixdb.storage.column.type.Layout.DOUBLE ? (Object) 1.0 : 1,
+                type);
         assertFails(SqlState.DIVISION_BY_ZERO, call(function, type, one, zero));
       }
     }

@@ -6,10 +6,10 @@ import static io.phenixdb.executor.fixture.Plans.constant;
 import static io.phenixdb.executor.fixture.Plans.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.planner.expression.Expression;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.VectorElement;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;

@@ -11,12 +11,12 @@ import static io.phenixdb.executor.fixture.Plans.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.fixture.Values;
-import io.phenixdb.planner.builtin.ArithmeticOperator;
-import io.phenixdb.planner.builtin.LogicOperator;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

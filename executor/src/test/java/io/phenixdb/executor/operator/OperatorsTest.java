@@ -16,15 +16,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.phenixdb.executor.fixture.Plans;
 import io.phenixdb.executor.fixture.TestDatabase;
 import io.phenixdb.executor.fixture.Values;
-import io.phenixdb.planner.builtin.ArithmeticOperator;
-import io.phenixdb.planner.builtin.LogicOperator;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.expression.SortKey;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -272,7 +272,7 @@ class OperatorsTest {
         new PhysicalPlan.HashJoin(
             rows,
             rows,
-            io.phenixdb.planner.physical.JoinKind.SEMI,
+            io.phenixdb.planner.plan.physical.JoinKind.SEMI,
             List.of(key),
             List.of(key),
             List.of(false),

@@ -17,7 +17,7 @@ import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.server.http.ServerTls;
-import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

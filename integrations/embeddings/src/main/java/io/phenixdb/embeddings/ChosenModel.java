@@ -1,6 +1,6 @@
 package io.phenixdb.embeddings;
 
-import io.phenixdb.planner.embedding.TextEmbedder;
+import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 
 /**
  * The model that the environment names: a server when {@code PHENIX_EMBEDDINGS_URL} is set, else

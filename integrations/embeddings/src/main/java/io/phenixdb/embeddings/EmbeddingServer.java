@@ -3,7 +3,7 @@ package io.phenixdb.embeddings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.phenixdb.planner.embedding.TextEmbedder;
+import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import dev.langchain4j.model.embedding.EmbeddingModel;
 import dev.langchain4j.model.embedding.onnx.allminilml6v2q.AllMiniLmL6V2QuantizedEmbeddingModel;
-import io.phenixdb.planner.embedding.TextEmbedder;
+import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 

@@ -3,7 +3,7 @@ package io.phenixdb.graphql;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.phenixdb.graphql.Table.Column;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.phenixdb.graphql;
 
 import io.phenixdb.graphql.Table.Column;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

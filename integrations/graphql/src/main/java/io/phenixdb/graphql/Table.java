@@ -1,7 +1,7 @@
 package io.phenixdb.graphql;
 
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

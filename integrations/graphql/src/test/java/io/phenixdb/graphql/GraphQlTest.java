@@ -14,7 +14,7 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.http.OptionalInterfaces;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
-import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,13 +3,13 @@ package io.phenixdb.s3;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.session.conversion.JavaValues;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.engine.OperationOptions;

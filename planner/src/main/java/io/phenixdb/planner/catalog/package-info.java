@@ -1,6 +1,6 @@
 /**
- * The catalog as Calcite sees it: schemas, tables with their hidden columns, views and system
- * tables.
+ * What a statement can name: system tables, built-in functions, files, foreign sources, statistics,
+ * and the {@code PlanningContext}.
  *
  * <p>Internal: not part of the public API.
  */

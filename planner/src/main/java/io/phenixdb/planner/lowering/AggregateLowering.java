@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.expression.AggregateCall;
-import io.phenixdb.planner.expression.SortKey;
-import io.phenixdb.planner.function.AggregateOperator;
-import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.plan.physical.AggregateCall;
+import io.phenixdb.planner.plan.physical.SortKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;

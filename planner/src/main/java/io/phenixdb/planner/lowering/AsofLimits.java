@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.builtin.ArithmeticOperator;
-import io.phenixdb.planner.builtin.DatetimeFunction;
-import io.phenixdb.planner.function.BuiltinOperator;
-import io.phenixdb.planner.function.ConversionOperator;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.ConversionOperator;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.physical.AsofCondition;
-import io.phenixdb.planner.physical.JoinKind;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.plan.physical.AsofCondition;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;

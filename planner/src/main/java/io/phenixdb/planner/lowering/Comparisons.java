@@ -1,11 +1,11 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.type.TypeMapping;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;

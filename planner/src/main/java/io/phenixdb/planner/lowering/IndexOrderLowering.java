@@ -1,12 +1,12 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.adapter.segment.SegmentScan;
-import io.phenixdb.planner.adapter.segment.WantedOrder;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.expression.SortKey;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.PlanNotes;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.physical.JoinKind;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.PlanColumn;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.builtin.ArrayFunction;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.convention.PlanLowering;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.function.BuiltinOperator;
-import io.phenixdb.planner.function.ConversionOperator;
-import io.phenixdb.planner.physical.JoinKind;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.PlanColumn;
-import io.phenixdb.planner.physical.PlanNotes;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.physical.PlanNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

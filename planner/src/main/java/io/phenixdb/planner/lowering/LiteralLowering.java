@@ -1,11 +1,11 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.type.TypeMapping;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

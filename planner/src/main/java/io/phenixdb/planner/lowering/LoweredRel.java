@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.convention.PhenixConvention;
-import io.phenixdb.planner.convention.PhenixRel;
-import io.phenixdb.planner.convention.PlanLowering;
-import io.phenixdb.planner.physical.PhysicalPlan;
+import io.phenixdb.planner.logical.convention.PhenixConvention;
+import io.phenixdb.planner.logical.convention.PhenixRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;

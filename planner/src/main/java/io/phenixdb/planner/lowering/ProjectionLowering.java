@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.expression.ColumnPositions;
-import io.phenixdb.planner.expression.Expression;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.planner.adapter.segment.AccessPath;
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.planner.physical.PlanColumn;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.syntax;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.syntax;
 
-import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import org.apache.calcite.sql.SqlCall;

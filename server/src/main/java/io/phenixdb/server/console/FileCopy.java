@@ -1,7 +1,7 @@
 package io.phenixdb.server.console;
 
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.storage.file.TextInput;
+import io.phenixdb.storage.runtime.file.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

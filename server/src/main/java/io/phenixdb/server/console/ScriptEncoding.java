@@ -1,7 +1,7 @@
 package io.phenixdb.server.console;
 
 import io.phenixdb.parser.text.ClientEncodings;
-import io.phenixdb.storage.file.TextInput;
+import io.phenixdb.storage.runtime.file.TextInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

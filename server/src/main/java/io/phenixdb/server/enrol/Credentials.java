@@ -1,9 +1,9 @@
 package io.phenixdb.server.enrol;
 
-import io.phenixdb.storage.crypt.PemIdentity;
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.manifest.DurableFiles;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.tier.encryption.PemIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

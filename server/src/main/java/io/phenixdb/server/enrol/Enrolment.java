@@ -2,9 +2,9 @@ package io.phenixdb.server.enrol;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,13 +1,13 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.executor.forwarding.ForwardingDatabase;
+import io.phenixdb.executor.connection.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.server.enrol.Enrolment;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.replication.ClusterOptions;
-import io.phenixdb.storage.replication.ClusterOptions.Node;
-import io.phenixdb.storage.replication.ClusterProvider;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
+import io.phenixdb.storage.shard.replication.ClusterProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

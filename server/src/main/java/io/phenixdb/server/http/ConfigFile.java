@@ -1,6 +1,6 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.storage.file.TextInput;
+import io.phenixdb.storage.runtime.file.TextInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

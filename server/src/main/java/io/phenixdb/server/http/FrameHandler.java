@@ -1,6 +1,6 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.executor.avatica.FrameService;
+import io.phenixdb.executor.connection.avatica.FrameService;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import java.io.IOException;
 import javax.servlet.http.HttpServletRequest;

@@ -1,6 +1,6 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.executor.avatica.FrameService;
+import io.phenixdb.executor.connection.avatica.FrameService;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.jdbc.wire.PlainHttp;
 import io.phenixdb.server.monitoring.RequestObserver;

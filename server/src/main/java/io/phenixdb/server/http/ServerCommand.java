@@ -1,6 +1,6 @@
 package io.phenixdb.server.http;
 
-import io.phenixdb.executor.hardware.Hardware;
+import io.phenixdb.executor.monitor.hardware.Hardware;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SettingSource;

@@ -2,9 +2,9 @@ package io.phenixdb.server.http;
 
 import io.phenixdb.jdbc.tls.CertificateFiles;
 import io.phenixdb.jdbc.tls.TlsContexts;
-import io.phenixdb.storage.crypt.PemIdentity;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.tier.encryption.PemIdentity;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.replication.ClusterProvider;
+import io.phenixdb.storage.shard.replication.ClusterProvider;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.sql.Connection;

@@ -1,11 +1,11 @@
 package io.phenixdb.server.launch;
 
-import io.phenixdb.storage.backup.BackupLocation;
-import io.phenixdb.storage.backup.BackupRestore;
+import io.phenixdb.storage.database.backup.BackupLocation;
+import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.engine.RemoteOptions;
+import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.report.BackupReport;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;

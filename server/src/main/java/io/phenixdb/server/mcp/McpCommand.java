@@ -5,7 +5,7 @@ import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpSyncServer;
 import io.modelcontextprotocol.spec.McpSchema.ServerCapabilities;
-import io.phenixdb.executor.token.SignedTokens;
+import io.phenixdb.executor.session.token.SignedTokens;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

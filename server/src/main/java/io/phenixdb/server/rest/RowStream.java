@@ -1,16 +1,16 @@
 package io.phenixdb.server.rest;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.phenixdb.executor.copy.FileFormats;
 import io.phenixdb.executor.file.RecordText;
+import io.phenixdb.executor.file.copy.FileFormats;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.batch.Batch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

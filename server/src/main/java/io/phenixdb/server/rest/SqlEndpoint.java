@@ -5,7 +5,7 @@ import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.value.DatetimeInput;
+import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.server.spi.HeaderLogin;
 import io.phenixdb.server.spi.SessionHeaders;
 import io.phenixdb.storage.error.DatabaseException;

@@ -1,7 +1,7 @@
 package io.phenixdb.server.web;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;

@@ -1,6 +1,6 @@
 package io.phenixdb.server.web;
 
-import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.SQLException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.enrol.Enrolment;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.access.RoleDefinition;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import java.io.IOException;

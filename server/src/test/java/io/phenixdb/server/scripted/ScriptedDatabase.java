@@ -9,12 +9,12 @@ import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SystemSettings;
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.type.DataType;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.List;
@@ -147,7 +147,7 @@ public final class ScriptedDatabase implements Database {
       public @Nullable String toText(ColumnVector column, int row) {
         return column.isNull(row)
             ? null
-            : ((io.phenixdb.storage.batch.BytesColumn) column).string(row);
+            : ((io.phenixdb.storage.column.batch.BytesColumn) column).string(row);
       }
     };
   }

@@ -1,8 +1,8 @@
 package io.phenixdb.server.scripted;
 
 import io.phenixdb.executor.EmbeddedConnections;
-import io.phenixdb.executor.avatica.ConnectionLimits;
-import io.phenixdb.executor.avatica.PhenixMeta;
+import io.phenixdb.executor.connection.avatica.ConnectionLimits;
+import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.EmbeddedMetaFactory;

@@ -1,8 +1,8 @@
 package io.phenixdb.server.scripted;
 
 import io.phenixdb.executor.session.Result;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

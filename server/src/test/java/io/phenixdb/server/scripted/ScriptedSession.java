@@ -3,7 +3,7 @@ package io.phenixdb.server.scripted;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.planner.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

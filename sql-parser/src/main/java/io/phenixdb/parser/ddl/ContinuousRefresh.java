@@ -1,6 +1,6 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;

@@ -4,7 +4,6 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.ddl.alter.SetLineage;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.Children;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.vector.DistanceMetric;
 import java.math.BigDecimal;

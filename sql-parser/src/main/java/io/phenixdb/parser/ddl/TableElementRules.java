@@ -1,7 +1,6 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.ddl.alter.SetLineage;
+import io.phenixdb.parser.error.ParseError;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.FunctionOperator;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.SyntaxNode;

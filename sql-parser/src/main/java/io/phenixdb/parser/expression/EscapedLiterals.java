@@ -1,7 +1,7 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.UnicodeEscapes;
+import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.text.UnicodeEscapes;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.parser.SqlParserUtil;

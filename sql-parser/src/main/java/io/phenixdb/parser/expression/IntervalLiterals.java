@@ -1,9 +1,9 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.datetime.DatetimeSyntaxException;
 import io.phenixdb.parser.datetime.IntervalField;
 import io.phenixdb.parser.datetime.IntervalText;
+import io.phenixdb.parser.error.ParseError;
 import java.util.EnumSet;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.sql.SqlIntervalLiteral;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.parser.datetime.DatetimeParser;
 import io.phenixdb.parser.datetime.DatetimeSyntaxException;
+import io.phenixdb.parser.error.ParseError;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;

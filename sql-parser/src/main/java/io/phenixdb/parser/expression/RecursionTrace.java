@@ -1,6 +1,6 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

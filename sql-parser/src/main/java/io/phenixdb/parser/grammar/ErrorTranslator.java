@@ -1,6 +1,6 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;

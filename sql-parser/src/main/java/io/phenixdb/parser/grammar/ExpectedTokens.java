@@ -1,6 +1,6 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.Spelling;
+import io.phenixdb.parser.text.Spelling;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.ArrayList;
 import java.util.Collection;

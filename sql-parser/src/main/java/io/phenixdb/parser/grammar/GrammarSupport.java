@@ -1,7 +1,7 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MergedAlias;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.CancelPoint;
+import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.parser.file.FileCall;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;

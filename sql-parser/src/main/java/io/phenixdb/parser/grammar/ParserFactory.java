@@ -1,7 +1,6 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.ParseError;
-import io.phenixdb.parser.PhenixConformance;
+import io.phenixdb.parser.error.ParseError;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.avatica.util.Casing;
 import org.apache.calcite.runtime.CalciteContextException;

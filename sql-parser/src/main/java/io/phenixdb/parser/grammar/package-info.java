@@ -1,6 +1,6 @@
 /**
  * The generated parser and what supports it: decisions by lookahead, settings, and the translation
- * of its exceptions into {@link io.phenixdb.parser.ParseError}. Only {@link
+ * of its exceptions into {@link io.phenixdb.parser.error.ParseError}. Only {@link
  * io.phenixdb.parser.grammar.ParserFactory} is for the packages around it.
  *
  * <p>Internal: not part of the public API.

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Identifiers;
 import org.apache.calcite.sql.parser.SqlParserPos;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.routine.CreateFunction.Parameter;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Identifiers;

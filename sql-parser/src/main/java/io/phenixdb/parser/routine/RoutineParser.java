@@ -1,8 +1,8 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.GrantTarget;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.text;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.SqlTokens.Kind;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.tier;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tree.OptionEntry;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.tree;
 
-import io.phenixdb.parser.CancelPoint;
+import io.phenixdb.parser.error.CancelPoint;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.vector;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

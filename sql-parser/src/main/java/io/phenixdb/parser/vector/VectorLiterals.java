@@ -1,6 +1,6 @@
 package io.phenixdb.parser.vector;
 
-import io.phenixdb.parser.ParseError;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;

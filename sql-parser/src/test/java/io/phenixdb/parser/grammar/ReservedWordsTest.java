@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.ParseError;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Identifiers;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,13 +1,13 @@
 package io.phenixdb.sqltests.expression;
 
-import io.phenixdb.planner.builtin.CatalogFunction;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.planner.builtin.ExtendedFunction;
-import io.phenixdb.planner.builtin.Parameters;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.builtin.SessionFunction;
-import io.phenixdb.planner.builtin.Stability;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.ExtendedFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.phenixdb.sqltests.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

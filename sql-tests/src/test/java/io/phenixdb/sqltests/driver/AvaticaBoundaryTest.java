@@ -8,7 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.phenixdb.storage.file.TextInput;
+import io.phenixdb.storage.runtime.file.TextInput;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class AvaticaBoundaryTest {
         .that()
         .resideOutsideOfPackages(
             "io.phenixdb.jdbc..",
-            "io.phenixdb.executor.avatica..",
+            "io.phenixdb.executor.connection.avatica..",
             "io.phenixdb.server.http..",
             "io.phenixdb.server.web..")
         .should()

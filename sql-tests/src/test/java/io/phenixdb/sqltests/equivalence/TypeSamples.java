@@ -2,9 +2,9 @@ package io.phenixdb.sqltests.equivalence;
 
 import static io.phenixdb.sqltests.equivalence.TypeSample.of;
 
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.TypeKind;
-import io.phenixdb.storage.type.VectorElement;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.column.type.VectorElement;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;

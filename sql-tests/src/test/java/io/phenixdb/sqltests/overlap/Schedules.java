@@ -2,12 +2,12 @@ package io.phenixdb.sqltests.overlap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.session.conversion.JavaValues;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

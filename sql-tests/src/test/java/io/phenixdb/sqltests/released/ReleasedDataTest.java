@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
-import io.phenixdb.storage.backup.BackupRestore;
-import io.phenixdb.storage.crypt.Encryption;
-import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.codec.ByteReader;
-import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.protocol.NotSent;
-import io.phenixdb.storage.protocol.WireName;
-import io.phenixdb.storage.wire.Codec;
-import io.phenixdb.storage.wire.Codecs;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.runtime.protocol.NotSent;
+import io.phenixdb.storage.runtime.protocol.WireName;
+import io.phenixdb.storage.shard.wire.Codec;
+import io.phenixdb.storage.shard.wire.Codecs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -17,7 +17,7 @@ import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.json.RecordJson;
+import io.phenixdb.storage.runtime.json.RecordJson;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -3,17 +3,17 @@ package io.phenixdb.sqltests.released;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.planner.physical.PhysicalPlan;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.protocol.NotSent;
-import io.phenixdb.storage.protocol.WireNames;
-import io.phenixdb.storage.proxy.StorageProtocol;
-import io.phenixdb.storage.rpc.ByReference;
-import io.phenixdb.storage.rpc.Pipelined;
-import io.phenixdb.storage.rpc.Protocol;
-import io.phenixdb.storage.wire.Codec;
-import io.phenixdb.storage.wire.Codecs;
-import io.phenixdb.storage.wire.Surrogate;
+import io.phenixdb.cluster.proxy.StorageProtocol;
+import io.phenixdb.cluster.rpc.ByReference;
+import io.phenixdb.cluster.rpc.Protocol;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.runtime.protocol.NotSent;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
+import io.phenixdb.storage.runtime.protocol.WireNames;
+import io.phenixdb.storage.shard.wire.Codec;
+import io.phenixdb.storage.shard.wire.Codecs;
+import io.phenixdb.storage.shard.wire.Surrogate;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 final class WireLayout {
   private static final List<Class<?>> SERVICES =
       classes(
-          "storage.distributed.BranchService",
-          "storage.distributed.PeerService",
+          "storage.shard.distributed.BranchService",
+          "storage.shard.distributed.PeerService",
           "storage.database.ClusterShardSet$Leaders",
           "storage.database.ClusterMoveHistory$KnownMoves",
           "storage.database.ClusterBackup$Source",
@@ -49,10 +49,10 @@ final class WireLayout {
           "storage.database.FeedSources$Feed");
   private static final List<Class<?>> MESSAGES =
       classes(
-          "storage.rpc.RemoteError",
+          "cluster.rpc.RemoteError",
           "cluster.ShardRequest",
           "cluster.ShardRequest$Reply",
-          "executor.notification.Channels$Sent");
+          "executor.expression.notification.Channels$Sent");
 
   private final Protocol protocol =
       StorageProtocol.with(Stream.concat(SERVICES.stream(), REMOTE_OBJECTS.stream()).toList());
@@ -70,15 +70,15 @@ final class WireLayout {
     entries.put("tags services", SERVICES.stream().map(WireNames::of).toList());
     MESSAGES.forEach(type -> describe(type, storage));
 
-    Class<?> fragments = named("executor.shard.FragmentCodecs");
+    Class<?> fragments = named("executor.operator.shard.FragmentCodecs");
     describe(PhysicalPlan.class, field(fragments, "ALL"));
-    describe(named("executor.shard.TaskMessage"), field(fragments, "ALL"));
+    describe(named("executor.operator.shard.TaskMessage"), field(fragments, "ALL"));
     Map<String, ?> functions = field(fragments, "FUNCTIONS");
     entries.put("tags functions", functions.keySet().stream().sorted().toList());
     classes(
             "storage.catalog.ChangeRecord",
-            "executor.forwarding.Request",
-            "executor.forwarding.Reply")
+            "executor.connection.forwarding.Request",
+            "executor.connection.forwarding.Reply")
         .forEach(this::describeJson);
   }
 

@@ -2,12 +2,12 @@ package io.phenixdb.tests.script;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.planner.builtin.Parameters;
-import io.phenixdb.planner.builtin.ResultType;
-import io.phenixdb.planner.builtin.ScalarFunction;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.catalog.builtin.ResultType;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

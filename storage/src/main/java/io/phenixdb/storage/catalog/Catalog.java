@@ -1,8 +1,8 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RowPolicies;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RowPolicies;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.ObjectOwner;
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.RowPolicy;
-import io.phenixdb.storage.access.RowSecurity;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.access.TokenDefinition;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.catalog.access.RowSecurity;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.TokenDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

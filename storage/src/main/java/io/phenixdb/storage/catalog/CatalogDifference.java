@@ -1,8 +1,8 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
-import io.phenixdb.storage.type.RowType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.RowType;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RowPolicies;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RowPolicies;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

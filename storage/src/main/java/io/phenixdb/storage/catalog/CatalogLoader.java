@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RowPolicies;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RowPolicies;
 import java.util.Objects;
 
 /** Builds a catalog version from the lists of a manifest. Stateless. */

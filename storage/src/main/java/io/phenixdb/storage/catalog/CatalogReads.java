@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RowPolicies;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RowPolicies;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

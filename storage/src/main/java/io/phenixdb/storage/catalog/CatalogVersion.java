@@ -1,9 +1,9 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RowPolicies;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RowPolicies;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

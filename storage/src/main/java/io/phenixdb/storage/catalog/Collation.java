@@ -1,8 +1,8 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeCollation;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeCollation;
 import org.jspecify.annotations.Nullable;
 
 /**

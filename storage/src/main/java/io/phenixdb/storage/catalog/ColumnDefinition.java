@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param generationSql canonical SQL text of the expression over the table's other columns that a
  *     generated column always holds, or null
  * @param domainId id of the domain that the column or its elements are of, or 0
- * @param initial what rows hold that are older than the column, as {@code codec.InitialValue}
- *     writes it; null for NULL
+ * @param initial what rows hold that are older than the column, as {@code
+ *     column.codec.InitialValue} writes it; null for NULL
  * @param collation that of {@code type}, which earlier releases stored here alone; null for the
  *     default
  * @param declaredType PostgreSQL's name for the type of the column or its elements where {@code

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

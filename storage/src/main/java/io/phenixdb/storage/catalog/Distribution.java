@@ -1,8 +1,8 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

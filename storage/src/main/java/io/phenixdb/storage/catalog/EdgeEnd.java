@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.protocol.WireName;
+import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.protocol.NotSent;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.protocol.WireName;
+import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.ObjectOwner;
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
 /**

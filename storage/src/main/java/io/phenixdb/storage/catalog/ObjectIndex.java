@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

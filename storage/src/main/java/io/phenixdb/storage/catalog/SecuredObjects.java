@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.access.SecuredObject.Kind;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

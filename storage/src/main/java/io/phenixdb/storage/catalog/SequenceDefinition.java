@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.TypeKind;
 
 /**
  * A sequence generator; also the source of identity columns. Values are handed out outside of

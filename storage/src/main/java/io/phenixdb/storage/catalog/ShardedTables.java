@@ -1,10 +1,10 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.collection.ListEdit;
-import io.phenixdb.storage.collection.PersistentMap;
+import io.phenixdb.storage.runtime.collection.ListEdit;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.RowPolicy;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.StoredText.Kind;
+import io.phenixdb.storage.catalog.access.RowPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

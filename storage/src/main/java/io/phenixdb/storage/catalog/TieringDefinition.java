@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 
 /**

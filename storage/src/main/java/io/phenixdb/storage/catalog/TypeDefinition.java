@@ -1,9 +1,9 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
-import io.phenixdb.storage.type.RowType;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.RowType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.codec.InitialValue;
+import io.phenixdb.storage.column.codec.InitialValue;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

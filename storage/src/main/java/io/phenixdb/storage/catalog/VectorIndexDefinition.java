@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.vector.Distance;
+import io.phenixdb.storage.index.vector.Distance;
 import java.util.List;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.learning.EdgeLearner;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

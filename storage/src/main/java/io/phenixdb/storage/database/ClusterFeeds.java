@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.protocol.WireName;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.WireName;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.distributed.Peers;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.protocol.WireName;
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardMove;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.WireName;
+import io.phenixdb.storage.shard.distributed.Peers;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

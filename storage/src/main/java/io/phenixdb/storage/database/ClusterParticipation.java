@@ -1,6 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.distributed.ClusterNode;
 import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.NodeChange;
@@ -12,7 +11,8 @@ import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.CommitLog;
-import io.phenixdb.storage.replication.ReplicatedLog;
+import io.phenixdb.storage.shard.distributed.ClusterNode;
+import io.phenixdb.storage.shard.replication.ReplicatedLog;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.util.List;

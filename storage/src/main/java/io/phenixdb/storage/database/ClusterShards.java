@@ -6,16 +6,15 @@ import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.ShardHosting;
-import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardInfo;
+import io.phenixdb.storage.engine.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardReplica;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardInfo;
-import io.phenixdb.storage.report.ShardMove;
-import io.phenixdb.storage.report.ShardReplica;
-import io.phenixdb.storage.report.ShardUsage;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,7 +79,7 @@ final class ClusterShards implements ShardControl {
     return set;
   }
 
-  ShardNodes nodes() {
+  ShardHosting nodes() {
     return hosting;
   }
 

@@ -2,8 +2,8 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.report.ColumnCompression;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.engine.report.ColumnCompression;
+import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.heat.BlockHeat;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.heat.BlockHeat;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

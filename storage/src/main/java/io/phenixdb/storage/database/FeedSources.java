@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
-import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

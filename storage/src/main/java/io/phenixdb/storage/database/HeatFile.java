@@ -1,11 +1,11 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.codec.ByteReader;
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.file.Disk.DiskFile;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk.DiskFile;
+import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

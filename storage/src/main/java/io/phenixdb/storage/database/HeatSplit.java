@@ -1,19 +1,19 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.heat.BlockHeat;
-import io.phenixdb.storage.report.HeatClass;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.engine.report.HeatClass;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.heat.BlockHeat;
+import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.heat.CountMemory;
-import io.phenixdb.storage.heat.SegmentReads;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
-import io.phenixdb.storage.report.SegmentHeat;
-import io.phenixdb.storage.segment.Segment;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.engine.report.SegmentHeat;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.heat.CountMemory;
+import io.phenixdb.storage.table.heat.SegmentReads;
+import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;

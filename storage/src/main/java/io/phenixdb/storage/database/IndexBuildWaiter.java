@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.indexing.DerivedIndex;
-import io.phenixdb.storage.indexing.IndexBuildWait;
-import io.phenixdb.storage.schedule.Scheduler;
-import io.phenixdb.storage.state.IndexFollowers;
-import io.phenixdb.storage.vector.VectorIndexStatus;
+import io.phenixdb.storage.engine.spi.DerivedIndex;
+import io.phenixdb.storage.engine.spi.IndexBuildWait;
+import io.phenixdb.storage.index.vector.VectorIndexStatus;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
+import io.phenixdb.storage.table.state.IndexFollowers;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

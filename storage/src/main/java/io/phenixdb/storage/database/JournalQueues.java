@@ -1,13 +1,13 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.journal.AccessLog;
-import io.phenixdb.storage.journal.AuditTrail;
-import io.phenixdb.storage.journal.ChangeFeed;
-import io.phenixdb.storage.journal.JournalFolders;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.tier.encryption.Encryption;
+import io.phenixdb.storage.transaction.journal.AccessLog;
+import io.phenixdb.storage.transaction.journal.AuditTrail;
+import io.phenixdb.storage.transaction.journal.ChangeFeed;
+import io.phenixdb.storage.transaction.journal.JournalFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,20 +1,20 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.crypt.EncryptedFileCheck;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.file.Disk.DiskLock;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.file.ReadOnlyDisk;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.FileCommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogReader;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk.DiskLock;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.ReadOnlyDisk;
+import io.phenixdb.storage.tier.encryption.EncryptedFileCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

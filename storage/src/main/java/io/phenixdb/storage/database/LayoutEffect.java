@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.report.EngineMetrics.CacheUse;
-import io.phenixdb.storage.report.TierMove;
+import io.phenixdb.storage.engine.report.EngineMetrics.CacheUse;
+import io.phenixdb.storage.engine.report.TierMove;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.MovableSegments;
-import io.phenixdb.storage.report.SegmentLoad;
+import io.phenixdb.storage.engine.report.SegmentLoad;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;

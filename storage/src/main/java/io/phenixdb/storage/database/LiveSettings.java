@@ -1,6 +1,5 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.OperationSetting;
@@ -8,10 +7,11 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.ReadOnlyLog;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
-import io.phenixdb.storage.manifest.DurableFiles;
-import io.phenixdb.storage.manifest.KeptSettings;
-import io.phenixdb.storage.manifest.SettingsFile;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.KeptSettings;
+import io.phenixdb.storage.log.manifest.SettingsFile;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

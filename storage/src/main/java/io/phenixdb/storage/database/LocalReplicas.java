@@ -2,20 +2,20 @@ package io.phenixdb.storage.database;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.backup.BackupRestore;
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.report.ShardUsage;
+import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.json.JsonText;
-import io.phenixdb.storage.json.RecordJson;
-import io.phenixdb.storage.manifest.Manifest;
-import io.phenixdb.storage.report.ShardUsage;
-import io.phenixdb.storage.report.TierUsage;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.log.manifest.Manifest;
+import io.phenixdb.storage.runtime.json.JsonText;
+import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,18 +2,18 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
-import io.phenixdb.storage.effects.CommitParts;
-import io.phenixdb.storage.effects.EffectsCodec;
-import io.phenixdb.storage.effects.RowBoundaries;
-import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.ScratchFiles;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.CommitParts;
+import io.phenixdb.storage.log.effects.EffectsCodec;
+import io.phenixdb.storage.log.effects.RowBoundaries;
+import io.phenixdb.storage.log.effects.SharedPlace;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

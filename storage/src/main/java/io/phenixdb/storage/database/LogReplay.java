@@ -1,12 +1,12 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
-import io.phenixdb.storage.effects.RowBoundaries;
-import io.phenixdb.storage.effects.SharedPlace;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.RowBoundaries;
+import io.phenixdb.storage.log.effects.SharedPlace;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

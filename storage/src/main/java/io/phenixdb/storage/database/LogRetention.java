@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.file.Disk;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogReader;
-import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.runtime.file.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
 
 /**
  * The recurring work that keeps a database's memory and files in order: checkpoints, compaction,

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.report.TierMove;
+import io.phenixdb.storage.engine.report.TierMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -2,8 +2,8 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.report.TierMove;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.engine.report.TierMove;
+import io.phenixdb.storage.table.segment.Segment;
 
 /** What one move to a tier has taken of each of the others. Confined to one thread. */
 final class MoveSums {

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.SameValues;
+import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import java.util.ArrayDeque;

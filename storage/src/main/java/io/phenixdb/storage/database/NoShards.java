@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.ShardControl;
+import io.phenixdb.storage.engine.report.ShardInfo;
+import io.phenixdb.storage.engine.report.ShardMove;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.ShardInfo;
-import io.phenixdb.storage.report.ShardMove;
 import java.util.List;
 
 /** The shards of an engine whose shared log cannot host any. */

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.effects.RowBoundaries;
-import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.log.LogPosition;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.log.effects.RowBoundaries;
+import io.phenixdb.storage.log.effects.RowMove;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

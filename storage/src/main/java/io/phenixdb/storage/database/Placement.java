@@ -2,8 +2,8 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.report.HeatClass;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.engine.report.HeatClass;
+import io.phenixdb.storage.table.segment.Segment;
 
 /** What the rows of a segment have in common: where they lie, and their class of heat if sorted. */
 record Placement(TierPlace place, HeatClass heat) {

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.learning.EdgeLearner;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.database.learning.EdgeLearner;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** The background work that an open engine repeats, and its intervals. */

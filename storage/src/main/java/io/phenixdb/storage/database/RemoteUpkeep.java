@@ -2,12 +2,12 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.remote.RemotePlaces;
-import io.phenixdb.storage.segment.Segment;
-import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.state.SnapshotRegistry;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
+import io.phenixdb.storage.tier.remote.RemotePlaces;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;

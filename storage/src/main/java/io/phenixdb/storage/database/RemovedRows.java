@@ -1,15 +1,15 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
-import io.phenixdb.storage.journal.FedTable;
-import io.phenixdb.storage.journal.FedTable.Batches;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.LocatedRows;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.transaction.journal.FedTable;
+import io.phenixdb.storage.transaction.journal.FedTable.Batches;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PrimitiveIterator;

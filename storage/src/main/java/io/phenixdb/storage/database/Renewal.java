@@ -5,7 +5,7 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.schedule.Scheduler;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.util.Objects;
 import java.util.function.Function;
 import org.slf4j.Logger;

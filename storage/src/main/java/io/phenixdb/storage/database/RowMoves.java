@@ -1,7 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.ShardControl;
-import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardMove;
 import io.phenixdb.storage.shard.Rebalancer;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import java.time.Duration;

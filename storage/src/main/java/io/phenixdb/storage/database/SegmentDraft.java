@@ -1,11 +1,11 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.heat.BlockHeat;
-import io.phenixdb.storage.segment.Segment;
-import io.phenixdb.storage.segment.SegmentWriter;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.heat.BlockHeat;
+import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.segment.SegmentWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

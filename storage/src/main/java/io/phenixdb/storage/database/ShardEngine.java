@@ -1,14 +1,14 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.MovableSegments;
-import io.phenixdb.storage.indexing.IndexBuildWait;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.report.ColumnCompression;
-import io.phenixdb.storage.report.DerivedIndexInfo;
-import io.phenixdb.storage.report.SegmentHeat;
-import io.phenixdb.storage.report.SegmentInfo;
-import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.engine.report.ColumnCompression;
+import io.phenixdb.storage.engine.report.SegmentHeat;
+import io.phenixdb.storage.engine.report.SegmentInfo;
+import io.phenixdb.storage.engine.report.TierUsage;
+import io.phenixdb.storage.engine.spi.IndexBuildWait;
+import io.phenixdb.storage.index.key.DerivedIndexInfo;
+import io.phenixdb.storage.log.effects.RowMove;
+import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;

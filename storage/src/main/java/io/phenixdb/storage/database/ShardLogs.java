@@ -1,18 +1,18 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.crypt.Encryption;
-import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.file.DiskFailure;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.FileCommitLog;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.LogTruncation;
-import io.phenixdb.storage.manifest.DatabaseDirectory;
-import io.phenixdb.storage.manifest.Manifest;
-import io.phenixdb.storage.manifest.ManifestFile;
+import io.phenixdb.storage.log.effects.Participants;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.Manifest;
+import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

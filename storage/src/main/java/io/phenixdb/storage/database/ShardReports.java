@@ -1,11 +1,11 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.report.CheckReport;
-import io.phenixdb.storage.report.ColumnCompression;
-import io.phenixdb.storage.report.DerivedIndexInfo;
-import io.phenixdb.storage.report.EngineMetrics;
-import io.phenixdb.storage.report.RemoteUsage;
-import io.phenixdb.storage.vector.VectorIndexStatus;
+import io.phenixdb.storage.engine.report.CheckReport;
+import io.phenixdb.storage.engine.report.ColumnCompression;
+import io.phenixdb.storage.engine.report.EngineMetrics;
+import io.phenixdb.storage.engine.report.RemoteUsage;
+import io.phenixdb.storage.index.key.DerivedIndexInfo;
+import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.ShardControl;
-import io.phenixdb.storage.report.BackupProgress;
-import io.phenixdb.storage.report.BackupReport;
+import io.phenixdb.storage.engine.report.BackupProgress;
+import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import java.util.List;
 import java.util.function.Consumer;

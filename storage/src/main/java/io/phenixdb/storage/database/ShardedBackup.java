@@ -1,10 +1,10 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.backup.BackupSource.LogEnd;
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.report.BackupProgress;
-import io.phenixdb.storage.report.BackupReport;
+import io.phenixdb.storage.database.backup.BackupSource.LogEnd;
+import io.phenixdb.storage.engine.report.BackupProgress;
+import io.phenixdb.storage.engine.report.BackupReport;
+import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.transaction.ShardGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.RowMove;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.phenixdb.storage.database;
 
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.RowIdList;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.type.Layout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

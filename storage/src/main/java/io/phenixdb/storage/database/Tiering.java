@@ -1,12 +1,12 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.RowMove;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.RowMove;
 import io.phenixdb.storage.table.TableStore;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;

@@ -2,7 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.database.HeatFile.Resident;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.delta;
 
-import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.file.ScratchFiles;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.phenixdb.storage.delta;
 
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.HeapArrays;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullBits;
-import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.HeapArrays;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,13 +1,13 @@
 package io.phenixdb.storage.delta;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.codec.ByteReader;
-import io.phenixdb.storage.codec.ByteWriter;
-import io.phenixdb.storage.codec.ColumnCodec;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ColumnCodec;
+import io.phenixdb.storage.column.type.DataType;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.indexing.IndexBuildWait;
-import io.phenixdb.storage.report.BackupProgress;
-import io.phenixdb.storage.report.BackupReport;
-import io.phenixdb.storage.report.CheckReport;
-import io.phenixdb.storage.report.EncryptionState;
+import io.phenixdb.storage.engine.report.BackupProgress;
+import io.phenixdb.storage.engine.report.BackupReport;
+import io.phenixdb.storage.engine.report.CheckReport;
+import io.phenixdb.storage.engine.report.EncryptionState;
+import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

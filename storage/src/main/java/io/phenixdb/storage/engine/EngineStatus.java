@@ -1,14 +1,14 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.report.ColumnCompression;
-import io.phenixdb.storage.report.DerivedIndexInfo;
-import io.phenixdb.storage.report.EngineMetrics;
-import io.phenixdb.storage.report.RemoteUsage;
-import io.phenixdb.storage.report.SegmentHeat;
-import io.phenixdb.storage.report.SegmentInfo;
-import io.phenixdb.storage.report.TierMove;
-import io.phenixdb.storage.report.TierUsage;
+import io.phenixdb.storage.engine.report.ColumnCompression;
+import io.phenixdb.storage.engine.report.EngineMetrics;
+import io.phenixdb.storage.engine.report.RemoteUsage;
+import io.phenixdb.storage.engine.report.SegmentHeat;
+import io.phenixdb.storage.engine.report.SegmentInfo;
+import io.phenixdb.storage.engine.report.TierMove;
+import io.phenixdb.storage.engine.report.TierUsage;
+import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

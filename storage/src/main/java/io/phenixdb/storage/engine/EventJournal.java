@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 import java.util.function.Consumer;
 

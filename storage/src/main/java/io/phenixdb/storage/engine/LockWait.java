@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.util.concurrent.CompletableFuture;
 
 /** How a writer waits for a row that another transaction has locked. */

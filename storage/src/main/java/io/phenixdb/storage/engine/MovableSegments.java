@@ -1,8 +1,8 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.report.SegmentLoad;
+import io.phenixdb.storage.engine.report.SegmentLoad;
+import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.read.TableReader;
 import org.jspecify.annotations.Nullable;
 
 /**

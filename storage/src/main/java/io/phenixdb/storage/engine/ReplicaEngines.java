@@ -1,8 +1,8 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.report.ShardUsage;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -30,7 +30,8 @@ public interface SchemaChange {
   @FunctionalInterface
   interface RowPass {
     /**
-     * Processes the rows of a scan from {@link io.phenixdb.storage.read.ScanRequest#UNPROCESSED}.
+     * Processes the rows of a scan from {@link
+     * io.phenixdb.storage.engine.read.ScanRequest#UNPROCESSED}.
      *
      * @param results takes row ids, and the new values of all columns
      */

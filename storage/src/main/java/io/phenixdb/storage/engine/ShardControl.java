@@ -1,11 +1,11 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardInfo;
+import io.phenixdb.storage.engine.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardReplica;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardInfo;
-import io.phenixdb.storage.report.ShardMove;
-import io.phenixdb.storage.report.ShardReplica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,9 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.report.ShardDecision;
-import io.phenixdb.storage.report.ShardReplica;
+import io.phenixdb.storage.engine.report.ShardDecision;
+import io.phenixdb.storage.engine.report.ShardReplica;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /** Keeps each shard from 1 on in a replication group of its own on some nodes. Thread-safe. */
 public interface ShardHosting extends ShardNodes, AutoCloseable {
@@ -37,4 +38,12 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
   /** Closes this node's replicas of the shards from 1 on. */
   @Override
   void close();
+
+  /**
+   * Creates this node's end of the calls between nodes.
+   *
+   * @param services the interfaces that nodes call on each other
+   * @param threads run the calls that arrive
+   */
+  NodeCalls newCalls(List<Class<?>> services, NodeCalls.MessageClock clock, Executor threads);
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.BatchCursor;
 
 /** A part of a query that runs where the rows of a shard are. It only reads. */
 public interface ShardTask {

@@ -54,8 +54,8 @@ public interface SharedLog extends AutoCloseable {
   }
 
   /**
-   * Whether all nodes are known to speak a {@link io.phenixdb.storage.protocol.Since revision} of
-   * the protocol. It may ask them.
+   * Whether all nodes are known to speak a {@link io.phenixdb.storage.runtime.protocol.Since
+   * revision} of the protocol. It may ask them.
    */
   boolean allNodesHave(int revision);
 

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.engine;
 
-import io.phenixdb.storage.report.ClusteringAdvice;
-import io.phenixdb.storage.report.ClusteringTrial;
-import io.phenixdb.storage.report.ColumnProfile;
-import io.phenixdb.storage.report.UnreadData;
+import io.phenixdb.storage.engine.report.ClusteringAdvice;
+import io.phenixdb.storage.engine.report.ClusteringTrial;
+import io.phenixdb.storage.engine.report.ColumnProfile;
+import io.phenixdb.storage.engine.report.UnreadData;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.log;
 
-import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

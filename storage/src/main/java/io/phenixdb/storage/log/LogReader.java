@@ -2,7 +2,7 @@ package io.phenixdb.storage.log;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;

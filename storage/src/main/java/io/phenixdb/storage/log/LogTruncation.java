@@ -2,7 +2,7 @@ package io.phenixdb.storage.log;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.TreeMap;

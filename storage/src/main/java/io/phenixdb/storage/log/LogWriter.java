@@ -1,7 +1,7 @@
 package io.phenixdb.storage.log;
 
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

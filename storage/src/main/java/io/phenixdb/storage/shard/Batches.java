@@ -1,15 +1,15 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.TableReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.text.index.TextMatches;
-import io.phenixdb.storage.vector.VectorMatches;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.index.text.postings.TextMatches;
+import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.VectorCells;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.Distances;
 import io.phenixdb.storage.kernel.VectorKernels;
-import io.phenixdb.storage.vector.Distance;
-import io.phenixdb.storage.vector.Distances;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

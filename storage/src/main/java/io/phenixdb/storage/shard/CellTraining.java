@@ -1,11 +1,11 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.VectorCells;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.index.vector.NearestRows;
+import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.kernel.VectorKernels;
-import io.phenixdb.storage.vector.NearestRows;
-import io.phenixdb.storage.vector.VectorMatches;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

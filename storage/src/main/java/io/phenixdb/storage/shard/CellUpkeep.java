@@ -2,14 +2,14 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.VectorColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorCells;
+import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.TableReader;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

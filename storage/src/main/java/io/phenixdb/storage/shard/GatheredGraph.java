@@ -2,19 +2,19 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.indexing.DerivedIndex;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.spi.DerivedIndex;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

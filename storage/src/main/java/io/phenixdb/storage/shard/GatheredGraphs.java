@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.indexing.DerivedIndexFactory;
-import io.phenixdb.storage.read.GraphReader;
-import io.phenixdb.storage.read.RowSource;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.read.UncommittedRows;
+import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.RowSource;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.read.UncommittedRows;
+import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

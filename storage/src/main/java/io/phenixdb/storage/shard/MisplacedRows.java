@@ -1,14 +1,14 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.report.ShardMove;
+import io.phenixdb.storage.engine.report.ShardMove;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;

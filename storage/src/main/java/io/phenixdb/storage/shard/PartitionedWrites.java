@@ -1,10 +1,10 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.transaction.Branches;
 import java.util.Arrays;
 import java.util.BitSet;

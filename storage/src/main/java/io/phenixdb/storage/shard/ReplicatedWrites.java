@@ -1,13 +1,13 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.TableReader;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ChangedKeys;
 import java.util.Arrays;

@@ -2,13 +2,13 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.transaction.ShardDirectory;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.vector.BatchFilter;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.index.vector.BatchFilter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.ConstraintScope;
 import java.util.List;

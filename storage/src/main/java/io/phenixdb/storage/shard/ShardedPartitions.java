@@ -2,12 +2,12 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.BatchCursor;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.PartitionedScan;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.read.PartitionedScan;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.transaction.Branch;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.RowSizes;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ShardRowIds;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

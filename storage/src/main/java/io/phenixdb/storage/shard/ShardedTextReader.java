@@ -1,11 +1,11 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.TextReader;
-import io.phenixdb.storage.text.CorpusStatistics;
-import io.phenixdb.storage.text.QueryText;
-import io.phenixdb.storage.text.index.TextMatches;
-import io.phenixdb.storage.vector.BatchFilter;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.index.text.CorpusStatistics;
+import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.postings.TextMatches;
+import io.phenixdb.storage.index.vector.BatchFilter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;

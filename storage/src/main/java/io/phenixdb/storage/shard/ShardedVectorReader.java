@@ -1,10 +1,10 @@
 package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.VectorReader;
-import io.phenixdb.storage.vector.BatchFilter;
-import io.phenixdb.storage.vector.VectorMatches;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 

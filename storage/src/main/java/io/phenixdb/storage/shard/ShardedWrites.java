@@ -2,10 +2,10 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.transaction.Branches;
 import java.util.BitSet;

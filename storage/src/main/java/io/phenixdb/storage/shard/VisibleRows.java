@@ -1,8 +1,8 @@
 package io.phenixdb.storage.shard;
 
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.TableReader;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

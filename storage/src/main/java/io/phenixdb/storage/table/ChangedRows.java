@@ -1,6 +1,6 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.effects.EndedRows;
+import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.table.TableStore.RowTest;
 import java.util.List;
 

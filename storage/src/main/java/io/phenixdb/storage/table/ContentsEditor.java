@@ -1,8 +1,8 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.segment.Segment;
 import io.phenixdb.storage.table.SegmentPlace.SegmentBlock;
+import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

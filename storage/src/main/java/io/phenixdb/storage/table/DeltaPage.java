@@ -1,10 +1,10 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.type.DataType;
 import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;

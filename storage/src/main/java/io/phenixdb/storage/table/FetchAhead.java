@@ -1,7 +1,7 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

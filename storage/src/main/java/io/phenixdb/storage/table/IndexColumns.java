@@ -1,11 +1,11 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.delta.HotBudget;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

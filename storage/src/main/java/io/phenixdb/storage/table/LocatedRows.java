@@ -1,7 +1,7 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.RowSizes;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.RowSizes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

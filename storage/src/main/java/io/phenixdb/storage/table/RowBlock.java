@@ -1,10 +1,10 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.heat.BlockHeat;
-import io.phenixdb.storage.read.RemoteUse;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RemoteUse;
+import io.phenixdb.storage.table.heat.BlockHeat;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.effects.CommitTimestamp;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
 
 /**
  * The pseudo-columns that tell how rows are used: {@link ScanRequest#WRITTEN} and {@link

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.key.KeyRuns;
+import io.phenixdb.storage.index.key.KeyRuns;
 
 /** Keys that an earlier process has sorted, so that an opening need not do it again. */
 @FunctionalInterface

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.segment.ZoneMap;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.BlockTombstones;
-import io.phenixdb.storage.heat.BlockHeat;
-import io.phenixdb.storage.read.RemoteUse;
-import io.phenixdb.storage.segment.Segment;
-import io.phenixdb.storage.segment.SegmentTombstones;
-import io.phenixdb.storage.segment.ZoneMap;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.engine.read.RemoteUse;
+import io.phenixdb.storage.table.heat.BlockHeat;
+import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.segment.SegmentTombstones;
+import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

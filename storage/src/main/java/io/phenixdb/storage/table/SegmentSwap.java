@@ -1,8 +1,8 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.table.segment.Segment;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

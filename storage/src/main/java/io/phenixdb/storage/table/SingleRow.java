@@ -1,10 +1,10 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.segment.CacheLookups;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.table.segment.CacheLookups;
 import org.jspecify.annotations.Nullable;
 
 /**

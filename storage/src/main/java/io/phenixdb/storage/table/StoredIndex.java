@@ -1,14 +1,14 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.IndexedRows;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.KeyRunBuilder;
-import io.phenixdb.storage.key.OrderedIndex;
-import io.phenixdb.storage.schedule.BulkWork;
-import io.phenixdb.storage.schedule.Pacer;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.index.key.IndexedRows;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyRunBuilder;
+import io.phenixdb.storage.index.key.OrderedIndex;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongConsumer;

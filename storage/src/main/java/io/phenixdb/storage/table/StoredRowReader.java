@@ -1,13 +1,13 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyIndex;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;

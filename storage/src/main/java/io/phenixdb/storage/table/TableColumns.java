@@ -2,10 +2,10 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.ColumnPatch;
-import io.phenixdb.storage.effects.PendingColumn;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.segment.Segment;
+import io.phenixdb.storage.log.effects.ColumnPatch;
+import io.phenixdb.storage.log.effects.PendingColumn;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.KeyRuns;
-import io.phenixdb.storage.key.OrderedIndex;
-import io.phenixdb.storage.schedule.Pacer;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyRuns;
+import io.phenixdb.storage.index.key.OrderedIndex;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.table;
 
-import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.engine.read.RowIdSet;
 
 /** The row ids of a table's visible rows. Stateless. */
 public final class VisibleRows {

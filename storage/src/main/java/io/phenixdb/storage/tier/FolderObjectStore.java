@@ -2,11 +2,11 @@ package io.phenixdb.storage.tier;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.file.Disk.DiskFile;
-import io.phenixdb.storage.file.DiskFailure;
-import io.phenixdb.storage.file.FileContent;
-import io.phenixdb.storage.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk.DiskFile;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.FileContent;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

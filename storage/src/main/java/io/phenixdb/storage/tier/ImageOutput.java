@@ -2,8 +2,8 @@ package io.phenixdb.storage.tier;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.Disk.DiskFile;
-import io.phenixdb.storage.file.NewFile;
+import io.phenixdb.storage.runtime.file.Disk.DiskFile;
+import io.phenixdb.storage.runtime.file.NewFile;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

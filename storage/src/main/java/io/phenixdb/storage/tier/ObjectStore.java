@@ -1,6 +1,6 @@
 package io.phenixdb.storage.tier;
 
-import io.phenixdb.storage.read.RemoteUse;
+import io.phenixdb.storage.engine.read.RemoteUse;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.tier;
 
-import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

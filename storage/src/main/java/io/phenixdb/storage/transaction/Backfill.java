@@ -1,14 +1,14 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.PendingColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SchemaChange;
-import io.phenixdb.storage.read.ShardRowIds;
-import io.phenixdb.storage.state.RowProgress;
-import io.phenixdb.storage.state.Watermark;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.log.effects.PendingColumn;
+import io.phenixdb.storage.table.state.RowProgress;
+import io.phenixdb.storage.table.state.Watermark;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.protocol.Since;
+import io.phenixdb.storage.runtime.protocol.Since;
 
 /**
  * The part of a distributed transaction on one shard, in this process or on another node. Its row

@@ -1,19 +1,19 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.protocol.Since;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.rpc.Pipelined;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
+import io.phenixdb.storage.runtime.protocol.Since;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

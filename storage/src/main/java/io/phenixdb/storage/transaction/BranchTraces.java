@@ -3,7 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.journal.AccessRecorder;
+import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.List;
 
 /**

@@ -2,7 +2,6 @@ package io.phenixdb.storage.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.access.SecuredObject;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -18,10 +17,11 @@ import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
-import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.type.EnumType;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

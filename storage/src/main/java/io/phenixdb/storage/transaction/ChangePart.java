@@ -1,11 +1,11 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.effects.PendingColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SchemaChange;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.state.Watermark;
+import io.phenixdb.storage.log.effects.PendingColumn;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.table.state.Watermark;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.protocol.MethodId;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.report.EngineMetrics.CommitTimes;
+import io.phenixdb.storage.engine.report.EngineMetrics.CommitTimes;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 

@@ -1,13 +1,13 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.delta.StoredColumns;
-import io.phenixdb.storage.effects.CommitTimestamp;
-import io.phenixdb.storage.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.log.effects.InsertedRows;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.BitSet;

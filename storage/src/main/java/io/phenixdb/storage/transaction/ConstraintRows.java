@@ -1,11 +1,11 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.protocol.MethodId;
-import io.phenixdb.storage.protocol.Since;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.List;
 
 /**

@@ -1,16 +1,16 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.RowSizes;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.StoredColumns;
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.InsertedRows;
-import io.phenixdb.storage.effects.TableEffects;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import java.util.ArrayList;
 import java.util.List;

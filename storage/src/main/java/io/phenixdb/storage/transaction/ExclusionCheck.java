@@ -1,18 +1,18 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.RangeKey;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.type.RangeKey;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

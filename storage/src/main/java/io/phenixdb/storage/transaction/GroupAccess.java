@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.engine.LockWait;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;

@@ -1,13 +1,13 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.RowSizes;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.InsertedRows;
-import io.phenixdb.storage.effects.TableEffects;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
 import java.util.List;

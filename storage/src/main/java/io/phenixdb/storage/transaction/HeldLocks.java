@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.engine.LockStrength;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.key.KeyCursor;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyRange;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.index.key.KeyCursor;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import java.util.ArrayDeque;

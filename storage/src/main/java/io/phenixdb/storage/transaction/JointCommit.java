@@ -1,10 +1,10 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.effects.Participants;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.log.LogPosition;
+import io.phenixdb.storage.log.effects.Participants;
 import io.phenixdb.storage.transaction.CommitSequencer.Staged;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.DuplicateAction;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
-import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

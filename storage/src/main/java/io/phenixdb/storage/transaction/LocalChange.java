@@ -2,19 +2,19 @@ package io.phenixdb.storage.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.NullColumns;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.effects.ColumnPatch;
-import io.phenixdb.storage.effects.PendingColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.state.IndexBuilds;
-import io.phenixdb.storage.state.Watermark;
+import io.phenixdb.storage.log.effects.ColumnPatch;
+import io.phenixdb.storage.log.effects.PendingColumn;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.IndexBuilds;
+import io.phenixdb.storage.table.state.Watermark;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

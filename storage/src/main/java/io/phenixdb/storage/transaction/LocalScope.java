@@ -1,14 +1,14 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.read.TableReader;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.Arrays;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.transaction.lock.Claim;
 
 /**
  * What locks promise to a commit: of two transactions that overlap, one locking what the other

@@ -2,8 +2,8 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.state.DatabaseState;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

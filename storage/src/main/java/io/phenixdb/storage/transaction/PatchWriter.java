@@ -1,15 +1,15 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.effects.ColumnPatch;
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.EffectsCodec;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.LogRecord;
-import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.state.QuorumWait;
+import io.phenixdb.storage.log.effects.ColumnPatch;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.EffectsCodec;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.QuorumWait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.key.LongHashTable;
-import io.phenixdb.storage.read.RowIdSet;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.index.key.LongHashTable;
+import io.phenixdb.storage.log.effects.EndedRows;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

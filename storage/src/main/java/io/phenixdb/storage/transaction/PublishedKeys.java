@@ -1,13 +1,13 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyIndex;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;

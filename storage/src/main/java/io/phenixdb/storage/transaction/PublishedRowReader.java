@@ -1,16 +1,16 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.journal.AccessRecorder;
-import io.phenixdb.storage.state.DatabaseState.Published;
 import io.phenixdb.storage.table.StoredRowReader;
+import io.phenixdb.storage.table.state.DatabaseState.Published;
+import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.lock.Claim;
 import io.phenixdb.storage.table.IndexColumns;
+import io.phenixdb.storage.transaction.lock.Claim;
 import org.roaringbitmap.RoaringBitmap;
 
 /**

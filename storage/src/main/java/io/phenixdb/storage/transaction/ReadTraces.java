@@ -2,8 +2,8 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
-import io.phenixdb.storage.journal.AccessRecorder;
 import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

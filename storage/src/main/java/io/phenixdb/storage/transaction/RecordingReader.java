@@ -1,19 +1,19 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BatchCursor;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.key.KeyCursor;
-import io.phenixdb.storage.key.KeyRange;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.read.TableReader;
-import io.phenixdb.storage.report.TierUsage;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.report.TierUsage;
+import io.phenixdb.storage.index.key.KeyCursor;
+import io.phenixdb.storage.index.key.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;

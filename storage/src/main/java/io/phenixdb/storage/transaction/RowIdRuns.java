@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.codec.ByteReader;
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.lock.Claim;
-import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

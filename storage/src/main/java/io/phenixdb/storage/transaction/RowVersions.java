@@ -1,16 +1,16 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.SameValues;
 import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.read.ScanStatistics;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;

@@ -1,9 +1,9 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.effects.CommitTimestamp;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.state.TimestampSource;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.TimestampSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,15 +1,15 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.read.ScanStatistics;
-import io.phenixdb.storage.state.DatabaseState;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.List;
 import java.util.Objects;

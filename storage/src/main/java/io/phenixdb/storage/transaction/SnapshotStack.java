@@ -1,6 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.state.DatabaseState.Published;
+import io.phenixdb.storage.table.state.DatabaseState.Published;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;

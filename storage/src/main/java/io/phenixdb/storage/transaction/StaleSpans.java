@@ -1,13 +1,13 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.StaleTable.Follower;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.read.ScanStatistics;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.ScanStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

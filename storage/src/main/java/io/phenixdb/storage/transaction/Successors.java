@@ -1,10 +1,10 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.effects.CommitEffects;
-import io.phenixdb.storage.effects.InsertedRows;
-import io.phenixdb.storage.effects.TableEffects;
-import io.phenixdb.storage.lock.Claim;
+import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
+import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.function.ToLongFunction;
 
 /**

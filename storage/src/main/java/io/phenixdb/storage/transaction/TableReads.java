@@ -1,17 +1,17 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.key.HashIndex;
-import io.phenixdb.storage.key.KeyCursor;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.read.BoundOrder;
-import io.phenixdb.storage.read.ColumnRange;
-import io.phenixdb.storage.segment.ZoneMap;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.BoundOrder;
+import io.phenixdb.storage.engine.read.ColumnRange;
+import io.phenixdb.storage.index.key.HashIndex;
+import io.phenixdb.storage.index.key.KeyCursor;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
 import java.util.List;
 

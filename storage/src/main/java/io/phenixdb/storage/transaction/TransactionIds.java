@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.effects.CommitTimestamp;
-import io.phenixdb.storage.state.NamedCommits;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.table.state.NamedCommits;
 import java.time.Clock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.state.DatabaseState;
-import io.phenixdb.storage.state.SequenceState;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.SequenceState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

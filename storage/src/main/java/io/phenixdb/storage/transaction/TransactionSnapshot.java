@@ -5,8 +5,8 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.state.DatabaseState.Published;
-import io.phenixdb.storage.state.SnapshotRegistry;
+import io.phenixdb.storage.table.state.DatabaseState.Published;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,14 +1,14 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.delta.DeltaChunk;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.key.IndexedRows;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.key.KeyIndex;
-import io.phenixdb.storage.key.KeyRunBuilder;
-import io.phenixdb.storage.key.OrderedIndex;
+import io.phenixdb.storage.index.key.IndexedRows;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyRunBuilder;
+import io.phenixdb.storage.index.key.OrderedIndex;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.collection.ListEdit;
+import io.phenixdb.storage.runtime.collection.ListEdit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.Batch;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.file.ScratchFiles;
-import io.phenixdb.storage.state.SequenceState;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import io.phenixdb.storage.table.state.SequenceState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

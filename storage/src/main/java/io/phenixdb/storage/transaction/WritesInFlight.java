@@ -1,7 +1,7 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.key.KeyEncoder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

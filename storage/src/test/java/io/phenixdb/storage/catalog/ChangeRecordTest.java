@@ -3,10 +3,10 @@ package io.phenixdb.storage.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.phenixdb.storage.access.ObjectOwner;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.json.JsonText;
-import io.phenixdb.storage.json.RecordJson;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.runtime.json.JsonText;
+import io.phenixdb.storage.runtime.json.RecordJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,14 +2,14 @@ package io.phenixdb.storage.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.ObjectOwner;
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.SecuredObject;
-import io.phenixdb.storage.json.RecordJson;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.runtime.json.RecordJson;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

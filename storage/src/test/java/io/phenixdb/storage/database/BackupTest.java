@@ -7,23 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.backup.BackupRestore;
-import io.phenixdb.storage.backup.BackupVerifier;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.crypt.Encryption;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.database.backup.BackupVerifier;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.LocalDisk;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.report.BackupReport;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -343,8 +343,8 @@ class BackupTest {
       }
     }
     long applied =
-        io.phenixdb.storage.manifest.ManifestFile.read(
-                new io.phenixdb.storage.file.LocalDisk(), at("db"))
+        io.phenixdb.storage.log.manifest.ManifestFile.read(
+                new io.phenixdb.storage.runtime.file.LocalDisk(), at("db"))
             .applied()
             .index();
     Files.createFile(at("db").resolve("wal").resolve(String.format("%016x.log", applied + 1)));

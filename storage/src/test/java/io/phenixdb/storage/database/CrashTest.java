@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.report.CheckReport;
+import io.phenixdb.storage.engine.report.CheckReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.report.HeatClass;
-import io.phenixdb.storage.report.SegmentHeat;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.report.HeatClass;
+import io.phenixdb.storage.engine.report.SegmentHeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,15 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.RowIdSet;
-import io.phenixdb.storage.read.ScanRequest;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;

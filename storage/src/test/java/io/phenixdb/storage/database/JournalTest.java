@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.EventJournal.AuditEvent;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
@@ -19,7 +20,6 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package io.phenixdb.storage.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.type.DataType;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.stream.LongStream;

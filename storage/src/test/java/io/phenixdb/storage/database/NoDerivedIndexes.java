@@ -5,12 +5,12 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.indexing.DerivedIndex;
-import io.phenixdb.storage.indexing.DerivedIndexFactory;
-import io.phenixdb.storage.read.GraphReader;
-import io.phenixdb.storage.read.RowSource;
-import io.phenixdb.storage.read.TextReader;
-import io.phenixdb.storage.read.VectorReader;
+import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.RowSource;
+import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.engine.spi.DerivedIndex;
+import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 
 /** For tests that need no derived index: asking for one is a mistake of the test. */
 final class NoDerivedIndexes implements DerivedIndexFactory {

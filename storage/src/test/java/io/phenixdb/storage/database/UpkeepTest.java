@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.report.SegmentInfo;
-import io.phenixdb.storage.report.TierUsage;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.engine.report.SegmentInfo;
+import io.phenixdb.storage.engine.report.TierUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

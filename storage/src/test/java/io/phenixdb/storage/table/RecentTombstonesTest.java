@@ -3,7 +3,7 @@ package io.phenixdb.storage.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.effects.EndedRows;
+import io.phenixdb.storage.log.effects.EndedRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -3,12 +3,12 @@ package io.phenixdb.storage.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.effects.InsertedRows;
-import io.phenixdb.storage.effects.TableEffects;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,10 +2,10 @@ package io.phenixdb.storage.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import org.junit.jupiter.api.Test;
 
 class KeyTextTest {

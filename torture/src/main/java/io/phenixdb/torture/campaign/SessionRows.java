@@ -1,10 +1,10 @@
 package io.phenixdb.torture.campaign;
 
-import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.session.conversion.JavaValues;
+import io.phenixdb.storage.column.batch.Batch;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;

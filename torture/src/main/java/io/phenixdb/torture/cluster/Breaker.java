@@ -1,7 +1,7 @@
 package io.phenixdb.torture.cluster;
 
 import io.phenixdb.server.demo.NodeProcess;
-import io.phenixdb.storage.replication.ClusterOptions;
+import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;
 import java.util.Random;

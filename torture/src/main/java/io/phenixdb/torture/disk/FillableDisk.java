@@ -1,7 +1,7 @@
 package io.phenixdb.torture.disk;
 
-import io.phenixdb.storage.file.Disk;
-import io.phenixdb.storage.file.ForwardingDisk;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.ForwardingDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.torture.disk;
 
-import io.phenixdb.storage.file.ForwardingDisk;
-import io.phenixdb.storage.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.ForwardingDisk;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.torture.disk.Crash.Keep;
 import java.io.IOException;
 import java.nio.file.Files;

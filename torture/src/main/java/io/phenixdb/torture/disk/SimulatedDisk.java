@@ -1,6 +1,6 @@
 package io.phenixdb.torture.disk;
 
-import io.phenixdb.storage.file.Disk;
+import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.torture.disk.FaultPlan.Call;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package io.phenixdb.torture.shard;
 
-import io.phenixdb.storage.distributed.CommitProtocol;
-import io.phenixdb.storage.replication.Intent;
+import io.phenixdb.storage.shard.distributed.CommitProtocol;
+import io.phenixdb.storage.shard.replication.Intent;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -3,8 +3,8 @@ package io.phenixdb.torture.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.cluster.balance.ShardState;
-import io.phenixdb.storage.replication.ApplyQueue;
-import io.phenixdb.storage.replication.Intent;
+import io.phenixdb.storage.shard.replication.ApplyQueue;
+import io.phenixdb.storage.shard.replication.Intent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

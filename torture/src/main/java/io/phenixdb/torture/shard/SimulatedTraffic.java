@@ -2,7 +2,7 @@ package io.phenixdb.torture.shard;
 
 import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.storage.catalog.ShardMap;
-import io.phenixdb.storage.distributed.CommitProtocol;
+import io.phenixdb.storage.shard.distributed.CommitProtocol;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

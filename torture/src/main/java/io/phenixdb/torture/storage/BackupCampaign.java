@@ -1,16 +1,16 @@
 package io.phenixdb.torture.storage;
 
-import io.phenixdb.storage.backup.BackupRestore;
-import io.phenixdb.storage.backup.BackupVerifier;
-import io.phenixdb.storage.crypt.Encryption;
 import io.phenixdb.storage.database.DatabaseFiles;
-import io.phenixdb.storage.derived.DerivedIndexes;
+import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.database.backup.BackupVerifier;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.BackupProgress;
+import io.phenixdb.storage.table.search.DerivedIndexes;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.disk.Crash;

@@ -2,9 +2,9 @@ package io.phenixdb.torture.storage;
 
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.report.CheckReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.report.CheckReport;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.disk.Crash;

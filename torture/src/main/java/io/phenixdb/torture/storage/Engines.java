@@ -1,10 +1,10 @@
 package io.phenixdb.torture.storage;
 
 import io.phenixdb.storage.database.DatabaseFiles;
-import io.phenixdb.storage.derived.DerivedIndexes;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.table.search.DerivedIndexes;
 import io.phenixdb.torture.disk.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Files;

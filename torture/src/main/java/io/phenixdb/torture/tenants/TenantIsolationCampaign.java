@@ -6,7 +6,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.torture.campaign.Campaign;

@@ -3,7 +3,7 @@ package io.phenixdb.torture.workload;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.report.CheckReport;
+import io.phenixdb.storage.engine.report.CheckReport;
 import java.util.List;
 import java.util.Objects;
 

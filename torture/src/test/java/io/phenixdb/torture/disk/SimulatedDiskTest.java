@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.file.Disk.DiskFile;
+import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

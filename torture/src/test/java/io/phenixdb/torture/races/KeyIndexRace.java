@@ -1,10 +1,10 @@
 package io.phenixdb.torture.races;
 
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.key.HashIndex;
-import io.phenixdb.storage.key.KeyEncoder;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.key.HashIndex;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import java.util.List;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;

@@ -1,6 +1,6 @@
 package io.phenixdb.torture.races;
 
-import io.phenixdb.storage.key.LongHashTable;
+import io.phenixdb.storage.index.key.LongHashTable;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;

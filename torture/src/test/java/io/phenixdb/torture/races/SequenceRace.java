@@ -2,7 +2,7 @@ package io.phenixdb.torture.races;
 
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.state.SequenceState;
+import io.phenixdb.storage.table.state.SequenceState;
 import java.util.concurrent.CompletableFuture;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;

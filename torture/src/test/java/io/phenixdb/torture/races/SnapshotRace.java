@@ -1,6 +1,6 @@
 package io.phenixdb.torture.races;
 
-import io.phenixdb.storage.state.SnapshotRegistry;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
 import org.jetbrains.lincheck.datastructures.Operation;
 
 /**

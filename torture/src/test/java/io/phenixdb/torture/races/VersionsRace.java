@@ -1,12 +1,12 @@
 package io.phenixdb.torture.races;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.effects.EndedRows;
-import io.phenixdb.storage.effects.InsertedRows;
-import io.phenixdb.storage.effects.TableEffects;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 import org.jetbrains.lincheck.datastructures.Operation;
 

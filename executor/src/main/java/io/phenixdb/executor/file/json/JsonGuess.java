@@ -3,8 +3,8 @@ package io.phenixdb.executor.file.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.phenixdb.executor.file.text.TimestampStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /** What the values of one member are, found one by one. Confined to one thread. */

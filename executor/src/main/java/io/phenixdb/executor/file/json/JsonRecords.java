@@ -11,10 +11,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.SourceFile;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.file.TextInput;
+import io.phenixdb.storage.runtime.file.TextInput;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package io.phenixdb.executor.file.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.phenixdb.executor.conversion.JavaValues;
 import io.phenixdb.executor.file.FileRows;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.FoundTypes;
 import io.phenixdb.executor.file.text.TimestampStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
+import io.phenixdb.executor.session.conversion.JavaValues;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.parquet;
 
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

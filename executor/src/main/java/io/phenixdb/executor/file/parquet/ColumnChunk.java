@@ -1,16 +1,16 @@
 package io.phenixdb.executor.file.parquet;
 
 import com.github.luben.zstd.Zstd;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.TypeKind;
 import java.io.ByteArrayOutputStream;
 
 /**

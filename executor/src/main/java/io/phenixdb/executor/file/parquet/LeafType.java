@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file.parquet;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 

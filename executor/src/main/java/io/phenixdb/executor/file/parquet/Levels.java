@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.parquet;
 
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ByteWriter;
 
 /**
  * Repetition or definition levels of at most 8 bits, as runs: a length, doubled, and the level.

@@ -2,7 +2,7 @@ package io.phenixdb.executor.file.parquet;
 
 import dev.hardwood.metadata.LogicalType;
 import dev.hardwood.schema.SchemaNode;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 
 /**
  * The types that columns of Parquet files have here. Structs, maps and lists of them are JSON;

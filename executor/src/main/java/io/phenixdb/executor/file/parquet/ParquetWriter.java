@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file.parquet;
 
 import io.phenixdb.executor.file.RowWriter;
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.codec.ByteWriter;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.CharArrayReader;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.file.ColumnNames;
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.planner.file.FileRequest;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileRequest;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.file.SourceFile;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.regex.Pattern;
 
 /** Finds the option that would help a text which is no value of its column's type. Stateless. */

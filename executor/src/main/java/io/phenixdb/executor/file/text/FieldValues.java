@@ -1,11 +1,11 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.executor.value.TextValues;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.TextValues;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 
 /** Turns the fields of one column into values. Immutable. */
 public final class FieldValues {

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.SortedMap;

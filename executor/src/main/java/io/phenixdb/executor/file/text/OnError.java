@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

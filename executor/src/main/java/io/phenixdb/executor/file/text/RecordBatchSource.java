@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import org.jspecify.annotations.Nullable;
 
 /** The records of a text as batches of values. Confined to one thread; the text stays open. */

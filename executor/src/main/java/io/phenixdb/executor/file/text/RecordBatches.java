@@ -1,12 +1,12 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

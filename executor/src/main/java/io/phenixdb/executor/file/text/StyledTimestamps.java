@@ -1,8 +1,8 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.executor.value.CastText;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.time.ZoneOffset;
 
 /**

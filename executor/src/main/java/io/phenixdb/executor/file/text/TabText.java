@@ -1,11 +1,11 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.file.RecordText;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.planner.file.FileColumn;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.storage.column.batch.Batch;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.text;
 
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**

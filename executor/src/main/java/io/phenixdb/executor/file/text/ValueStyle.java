@@ -1,9 +1,9 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.file.FileOption;
-import io.phenixdb.planner.file.FileOptions;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**

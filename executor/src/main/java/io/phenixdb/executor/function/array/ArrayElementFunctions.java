@@ -1,10 +1,10 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.value.ValueOrder;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.executor.value.codec.ValueOrder;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Objects;

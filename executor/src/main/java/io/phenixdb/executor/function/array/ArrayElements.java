@@ -1,8 +1,8 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
 
 /** The elements of one array in all of its dimensions: the rows from start to before end. */
 record ArrayElements(ColumnVector column, int start, int end) {

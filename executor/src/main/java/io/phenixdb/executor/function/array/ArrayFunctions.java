@@ -2,12 +2,12 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.planner.builtin.ArrayFunction;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 
 /** Functions of arrays. */
 public final class ArrayFunctions {

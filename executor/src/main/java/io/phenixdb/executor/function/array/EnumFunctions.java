@@ -1,9 +1,9 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.type.EnumType;
-import io.phenixdb.storage.type.EnumType.Label;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.EnumType.Label;
 import java.util.Objects;
 
 /** Functions that list the labels of an enumeration. None of them is strict. */

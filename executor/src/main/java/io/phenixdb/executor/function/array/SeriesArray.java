@@ -3,7 +3,7 @@ package io.phenixdb.executor.function.array;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.RowsOfFunction;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;

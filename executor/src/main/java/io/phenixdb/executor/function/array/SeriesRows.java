@@ -1,14 +1,14 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.RowsOfFunction;
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Infinity;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Infinity;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.time.ZoneId;
 import java.util.List;
 

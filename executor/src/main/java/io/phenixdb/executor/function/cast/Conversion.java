@@ -2,17 +2,17 @@ package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.DatetimeInput;
-import io.phenixdb.executor.value.DatetimeOutput;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.PostgresValues;
-import io.phenixdb.executor.value.extended.TypeCodec;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.Objects;
 
 /** Converts one row that is not NULL and appends the result. */

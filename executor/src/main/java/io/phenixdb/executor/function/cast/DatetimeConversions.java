@@ -2,13 +2,13 @@ package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

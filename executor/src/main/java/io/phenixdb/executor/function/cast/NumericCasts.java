@@ -1,14 +1,14 @@
 package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /** Conversions between numbers that cannot fail, as loops over whole columns. */

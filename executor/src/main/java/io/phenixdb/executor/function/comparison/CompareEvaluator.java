@@ -4,17 +4,17 @@ import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.ValueOrder;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullBits;
+import io.phenixdb.executor.value.codec.ValueOrder;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.kernel.LongKernels;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /** A comparison of two operands of one type; NULL when either is NULL. */

@@ -2,12 +2,12 @@ package io.phenixdb.executor.function.comparison;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.executor.value.ValueOrder;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.ValueOrder;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 
 /**
  * IS [NOT] DISTINCT FROM: a comparison in which NULL equals NULL; never NULL itself.

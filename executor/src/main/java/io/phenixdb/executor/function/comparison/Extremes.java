@@ -2,7 +2,7 @@ package io.phenixdb.executor.function.comparison;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.ValueOrder;
+import io.phenixdb.executor.value.codec.ValueOrder;
 
 /** GREATEST and LEAST. Stateless. */
 public final class Extremes {

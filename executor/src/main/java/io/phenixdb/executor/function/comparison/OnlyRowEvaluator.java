@@ -2,12 +2,12 @@ package io.phenixdb.executor.function.comparison;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 
 /**
  * A subquery as a value, which may have one row at most for each row that asks for it: 21000 where

@@ -1,23 +1,23 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.planner.builtin.Parameters.TEXTS;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.REAL;
-import static io.phenixdb.storage.type.DataType.VARBINARY;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.REAL;
+import static io.phenixdb.storage.column.type.DataType.VARBINARY;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.planner.builtin.Stability;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

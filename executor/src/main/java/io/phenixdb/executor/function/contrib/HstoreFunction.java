@@ -1,22 +1,22 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.planner.builtin.Parameters.TEXTS;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.HSTORE;
-import static io.phenixdb.storage.type.DataType.JSON;
-import static io.phenixdb.storage.type.DataType.JSONB;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.HSTORE;
+import static io.phenixdb.storage.column.type.DataType.JSON;
+import static io.phenixdb.storage.column.type.DataType.JSONB;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.extended.HstoreCodec;
-import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.value.codec.HstoreCodec;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.VARBINARY;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.VARBINARY;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.jdbc.encryption.PaillierCiphertext;
-import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.function.Supplier;
 
 /** Arithmetic on the ciphertexts of additive columns. The driver writes the calls. */

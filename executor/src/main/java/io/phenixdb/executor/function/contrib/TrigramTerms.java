@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.contrib;
 
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.planner.builtin.TrigramFunction;
+import io.phenixdb.planner.catalog.builtin.TrigramFunction;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.type.DatetimeField;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Interval;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.planner.logical.type.DatetimeField;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.function.datetime;
 
-import static io.phenixdb.executor.value.DateTimes.MICROS_PER_DAY;
-import static io.phenixdb.executor.value.DateTimes.MICROS_PER_SECOND;
-import static io.phenixdb.storage.type.Interval.DAYS_PER_MONTH;
+import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_DAY;
+import static io.phenixdb.executor.value.codec.DateTimes.MICROS_PER_SECOND;
+import static io.phenixdb.storage.column.type.Interval.DAYS_PER_MONTH;
 
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.type.Interval;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.storage.column.type.Interval;
 import java.time.ZoneId;
 import java.util.function.DoubleUnaryOperator;
 

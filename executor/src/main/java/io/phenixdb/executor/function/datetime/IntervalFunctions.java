@@ -2,11 +2,11 @@ package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.executor.value.extended.IntervalCodec;
-import io.phenixdb.planner.builtin.IntervalFunction;
-import io.phenixdb.storage.type.Interval;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.IntervalCodec;
+import io.phenixdb.planner.catalog.builtin.IntervalFunction;
+import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.function.datetime;
 
+import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.Interval;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

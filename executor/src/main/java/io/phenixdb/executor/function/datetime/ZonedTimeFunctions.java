@@ -2,11 +2,11 @@ package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.TimeZones;
-import io.phenixdb.executor.value.extended.ZonedTime;
-import io.phenixdb.planner.builtin.ZonedTimeFunction;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.ZonedTime;
+import io.phenixdb.planner.catalog.builtin.ZonedTimeFunction;
+import io.phenixdb.storage.column.type.DataType;
 import java.time.ZoneOffset;
 
 /** The functions and operators of TIME WITH TIME ZONE. */

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.planner.builtin.JsonFunction;
+import io.phenixdb.planner.catalog.builtin.JsonFunction;
 
 /**
  * Functions of JSON; JSON_VALUE, JSON_QUERY and JSON_EXISTS give NULL where a path leads nowhere

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.JsonText;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Map;
 

@@ -2,9 +2,9 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.JsonText;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.function.json;
 
-import io.phenixdb.executor.value.JsonOrder;
+import io.phenixdb.executor.value.codec.JsonOrder;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;

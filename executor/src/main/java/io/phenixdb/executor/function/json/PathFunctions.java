@@ -4,7 +4,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

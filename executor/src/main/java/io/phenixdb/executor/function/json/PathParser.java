@@ -4,7 +4,7 @@ import io.phenixdb.executor.function.json.PathExpression.Condition;
 import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexOptions;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.JsonText;
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

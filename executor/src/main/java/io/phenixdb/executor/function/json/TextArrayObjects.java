@@ -2,11 +2,11 @@ package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.ArrayText;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.executor.value.JsonText;
-import io.phenixdb.planner.builtin.Parameters;
-import io.phenixdb.planner.type.ArrayShapes;
+import io.phenixdb.executor.value.codec.ArrayText;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.logical.type.ArrayShapes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

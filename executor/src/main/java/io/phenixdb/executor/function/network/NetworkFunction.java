@@ -1,21 +1,21 @@
 package io.phenixdb.executor.function.network;
 
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BIGINT;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.CIDR;
-import static io.phenixdb.storage.type.DataType.INET;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.CIDR;
+import static io.phenixdb.storage.column.type.DataType.INET;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.extended.Network;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.codec.Network;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
 import java.math.BigInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;

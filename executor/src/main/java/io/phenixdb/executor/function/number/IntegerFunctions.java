@@ -2,11 +2,11 @@ package io.phenixdb.executor.function.number;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -71,7 +71,7 @@ final class IntegerFunctions {
 
   private static long exact(BigInteger value, String function) {
     if (value.bitLength() > 63) {
-      throw Errors.resultOutOfRange(function, io.phenixdb.storage.type.DataType.BIGINT);
+      throw Errors.resultOutOfRange(function, io.phenixdb.storage.column.type.DataType.BIGINT);
     }
     return value.longValue();
   }

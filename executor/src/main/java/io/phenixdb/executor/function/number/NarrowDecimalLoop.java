@@ -1,11 +1,11 @@
 package io.phenixdb.executor.function.number;
 
-import static io.phenixdb.storage.batch.LongColumn.magnitudeBits;
+import static io.phenixdb.storage.column.batch.LongColumn.magnitudeBits;
 
-import io.phenixdb.executor.value.Decimals;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Layout;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**

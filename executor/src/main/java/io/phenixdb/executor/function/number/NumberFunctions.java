@@ -2,13 +2,13 @@ package io.phenixdb.executor.function.number;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.Decimals;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
-import io.phenixdb.planner.builtin.NumberFunction;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.planner.catalog.builtin.NumberFunction;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.function.number;
 
-import io.phenixdb.executor.value.Decimals;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.NullBits;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.type.DataType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigInteger;

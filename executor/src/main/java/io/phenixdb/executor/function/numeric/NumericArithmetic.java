@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.numeric;
 
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.type.Numerics;
+import io.phenixdb.storage.column.type.Numerics;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 

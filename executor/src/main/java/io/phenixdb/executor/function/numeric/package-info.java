@@ -1,6 +1,6 @@
 /**
  * The arithmetic and the functions of NUMERIC, with the result scales of PostgreSQL 15. Numbers are
- * as {@link io.phenixdb.storage.type.Numerics} has them.
+ * as {@link io.phenixdb.storage.column.type.Numerics} has them.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,20 +1,20 @@
 package io.phenixdb.executor.function.range;
 
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.type.DataType.VARCHAR;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.extended.ValueRange;
-import io.phenixdb.executor.value.extended.ValueRange.Cut;
-import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.value.codec.ValueRange;
+import io.phenixdb.executor.value.codec.ValueRange.Cut;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

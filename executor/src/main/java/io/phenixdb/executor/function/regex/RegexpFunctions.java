@@ -3,7 +3,7 @@ package io.phenixdb.executor.function.regex;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.LastValue;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,18 +1,18 @@
 package io.phenixdb.executor.function.row;
 
-import static io.phenixdb.planner.builtin.Parameters.ANY;
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BOOLEAN;
+import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
 
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.extended.RowCodec;
-import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.executor.value.codec.RowCodec;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.RowType;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;

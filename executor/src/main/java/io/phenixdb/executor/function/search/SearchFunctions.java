@@ -3,14 +3,14 @@ package io.phenixdb.executor.function.search;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.builtin.SearchFunction;
-import io.phenixdb.planner.embedding.TextEmbedder;
-import io.phenixdb.storage.text.QueryMode;
-import io.phenixdb.storage.text.QueryText;
-import io.phenixdb.storage.text.TextScorer;
-import io.phenixdb.storage.text.TsQueries;
-import io.phenixdb.storage.text.TsQuery;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.catalog.embedding.TextEmbedder;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.text.QueryMode;
+import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.TextScorer;
+import io.phenixdb.storage.index.text.TsQueries;
+import io.phenixdb.storage.index.text.TsQuery;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of full-text search. */

@@ -1,20 +1,20 @@
 package io.phenixdb.executor.function.text;
 
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.BIGINT;
-import static io.phenixdb.storage.type.DataType.DOUBLE;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.VARBIT;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.DOUBLE;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.VARBIT;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.function.IntBinaryOperator;
 
 /** Functions and operators of bit strings. Two operands of a bitwise operator have one length. */

@@ -2,11 +2,11 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.BinaryText;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.parser.UnicodeEscapes;
-import io.phenixdb.planner.builtin.EncodingFunction;
+import io.phenixdb.executor.value.codec.BinaryText;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.parser.text.UnicodeEscapes;
+import io.phenixdb.planner.catalog.builtin.EncodingFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.security.MessageDigest;

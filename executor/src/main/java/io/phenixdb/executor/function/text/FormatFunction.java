@@ -3,10 +3,10 @@ package io.phenixdb.executor.function.text;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /**

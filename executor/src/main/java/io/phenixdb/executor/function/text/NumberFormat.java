@@ -1,9 +1,9 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.datetime.TimestampText;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.phenixdb.executor.function.regex.Regex;
 import io.phenixdb.executor.function.regex.RegexpFunctions;
 import io.phenixdb.executor.function.regex.SimilarPattern;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.planner.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.storage.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Functions from text to an array of texts. */

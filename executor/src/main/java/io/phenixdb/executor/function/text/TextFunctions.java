@@ -4,18 +4,18 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.function.datetime.TimestampText;
-import io.phenixdb.executor.value.DateTimes;
-import io.phenixdb.executor.value.Decimals;
-import io.phenixdb.executor.value.extended.IntervalCodec;
-import io.phenixdb.planner.builtin.TextFunction;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.executor.value.codec.IntervalCodec;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.Infinity;
+import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.Infinity;
-import io.phenixdb.storage.type.Interval;
-import io.phenixdb.storage.type.TypeKind;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -179,7 +179,7 @@ public final class TextFunctions {
   static RowFunction hex(Arguments args) {
     return (row, out) ->
         out.appendString(
-            args.type(0).layout() == io.phenixdb.storage.type.Layout.LONG
+            args.type(0).layout() == io.phenixdb.storage.column.type.Layout.LONG
                 ? args.type(0).kind() == TypeKind.BIGINT
                     ? Long.toHexString(args.longAt(0, row))
                     : Integer.toHexString((int) args.longAt(0, row))

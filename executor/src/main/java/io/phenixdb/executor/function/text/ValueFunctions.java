@@ -5,11 +5,11 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.function.comparison.PartitionHash;
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.executor.value.PostgresValues;
-import io.phenixdb.planner.builtin.ValueFunction;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Locale;
 import java.util.Objects;
 

@@ -3,14 +3,14 @@ package io.phenixdb.executor.function.vector;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.NullBits;
-import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.vector.Distance;
-import io.phenixdb.storage.vector.Distances;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.NullBits;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.Distances;
 
 /**
  * The distance of two vectors, row by row or of one vector to a whole column. 22000 when the

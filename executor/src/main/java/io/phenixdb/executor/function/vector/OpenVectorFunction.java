@@ -1,23 +1,23 @@
 package io.phenixdb.executor.function.vector;
 
-import static io.phenixdb.planner.builtin.Parameters.takes;
-import static io.phenixdb.storage.type.DataType.DOUBLE;
-import static io.phenixdb.storage.type.DataType.INTEGER;
-import static io.phenixdb.storage.type.DataType.VARBIT;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.DOUBLE;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.VARBIT;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.extended.SparseVector;
-import io.phenixdb.executor.value.extended.VectorCodec;
-import io.phenixdb.planner.builtin.Declaration;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.ExtendedValues;
-import io.phenixdb.storage.vector.Distance;
-import io.phenixdb.storage.vector.Distances;
+import io.phenixdb.executor.value.codec.SparseVector;
+import io.phenixdb.executor.value.codec.VectorCodec;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.Distances;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -5,15 +5,15 @@ import io.phenixdb.executor.expression.VectorIndexProbe;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowCall;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.CastText;
 import io.phenixdb.executor.value.VectorValues;
-import io.phenixdb.planner.builtin.VectorFunction;
-import io.phenixdb.storage.batch.VectorColumn;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.catalog.builtin.VectorFunction;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.vector.Distance;
-import io.phenixdb.storage.vector.Distances;
+import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.Distances;
 import java.util.List;
 
 /** Functions of vectors: distances, norms and component-wise arithmetic. */

@@ -1,10 +1,10 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.AccessList;
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.access.PrivilegeGrant;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

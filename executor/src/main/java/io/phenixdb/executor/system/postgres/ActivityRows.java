@@ -4,7 +4,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.engine.LockInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.executor.value.extended.IntervalCodec;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnBuilder;
-import io.phenixdb.storage.type.Interval;
-import io.phenixdb.storage.type.Layout;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.executor.value.codec.IntervalCodec;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.postgres.ObjectNaming;
-import io.phenixdb.planner.postgres.PostgresText;
+import io.phenixdb.planner.printer.postgres.ObjectNaming;
+import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;

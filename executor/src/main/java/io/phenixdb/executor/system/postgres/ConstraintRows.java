@@ -1,8 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.BuiltInCollations;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.storage.access.RowPolicy;
+import io.phenixdb.planner.catalog.system.BuiltInCollations;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
@@ -10,6 +9,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.RowPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

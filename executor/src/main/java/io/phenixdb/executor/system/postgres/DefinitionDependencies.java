@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.dump.DumpOrder;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.printer.dump.DumpOrder;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Lineage;
@@ -12,7 +12,7 @@ import io.phenixdb.storage.catalog.StoredTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

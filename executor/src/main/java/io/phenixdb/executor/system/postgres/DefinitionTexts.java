@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.ddl.session.DdlText;
-import io.phenixdb.planner.postgres.ObjectNaming;
-import io.phenixdb.planner.postgres.PostgresText;
+import io.phenixdb.planner.printer.postgres.ObjectNaming;
+import io.phenixdb.planner.printer.postgres.PostgresText;
+import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -11,8 +11,8 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
-import io.phenixdb.storage.text.TextLanguage;
-import io.phenixdb.storage.type.VectorElement;
+import io.phenixdb.storage.column.type.VectorElement;
+import io.phenixdb.storage.index.text.TextLanguage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.planner.system.BuiltInCollations;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.BuiltInCollations;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Comment;
 import java.util.LinkedHashMap;

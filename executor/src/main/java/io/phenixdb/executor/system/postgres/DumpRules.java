@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.ddl.scope.FunctionBodies;
-import io.phenixdb.planner.dump.PostgresSupplement;
-import io.phenixdb.planner.postgres.PostgresText;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.printer.dump.PostgresSupplement;
+import io.phenixdb.planner.printer.postgres.PostgresText;
+import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

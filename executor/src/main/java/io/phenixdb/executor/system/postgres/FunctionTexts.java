@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.dump.RoutineText;
-import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.TriggerDefinition;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;

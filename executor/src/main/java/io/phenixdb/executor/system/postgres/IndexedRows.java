@@ -1,10 +1,10 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ScanKeys;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

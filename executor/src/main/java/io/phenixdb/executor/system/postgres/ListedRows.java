@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.storage.access.RowPolicy;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Objects;
 
 /** Rows of the views that list objects by their names: pg_tables, pg_indexes and their kin. */

@@ -3,7 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
-import io.phenixdb.planner.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.engine.LockInfo;
 import java.util.Arrays;
 import java.util.Locale;

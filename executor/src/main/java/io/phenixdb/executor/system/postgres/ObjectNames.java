@@ -1,13 +1,13 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.storage.access.RoleDefinition;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.CatalogCalls;
+import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
-import io.phenixdb.executor.workload.StatementStatistics;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ViewDefinition;
-import io.phenixdb.storage.effects.CommitTimestamp;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.access.AccessCheck;
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.storage.access.AccessControl;
-import io.phenixdb.storage.access.Privilege;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.BuiltInCollations;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.storage.access.RowSecurity;
+import io.phenixdb.planner.catalog.system.BuiltInCollations;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.Inheritance;
@@ -14,7 +13,8 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.catalog.access.RowSecurity;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.engine.SharedLog.Member;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
-import io.phenixdb.storage.type.Interval;
 import java.util.Locale;
 
 /**

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.SystemTableDefinitions;
-import io.phenixdb.storage.access.RoleDefinition;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

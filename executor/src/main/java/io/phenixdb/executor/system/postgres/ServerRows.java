@@ -2,8 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.storage.type.Interval;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.column.type.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.postgres.ObjectNaming;
+import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;

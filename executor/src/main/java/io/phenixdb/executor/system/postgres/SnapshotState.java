@@ -1,14 +1,14 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.executor.time.AggregateRefresh;
-import io.phenixdb.executor.value.CastText;
-import io.phenixdb.planner.dump.DumpState;
+import io.phenixdb.executor.command.time.AggregateRefresh;
+import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.planner.printer.dump.DumpState;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.read.Staleness;
+import io.phenixdb.storage.engine.read.Staleness;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.monitor.workload.Counters;
+import io.phenixdb.executor.monitor.workload.StatementStatistics;
+import io.phenixdb.executor.monitor.workload.TrackedStatement;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.workload.Counters;
-import io.phenixdb.executor.workload.StatementStatistics;
-import io.phenixdb.executor.workload.TrackedStatement;
-import io.phenixdb.planner.access.AccessCheck;
-import io.phenixdb.storage.access.AccessControl;
+import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

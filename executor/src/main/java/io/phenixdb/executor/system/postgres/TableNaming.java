@@ -1,9 +1,9 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.postgres.ObjectNaming;
+import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.type.TypeKind;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 
 /** The names in an expression over the rows of a table, whose column types it knows. Immutable. */

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,17 +1,17 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
-import io.phenixdb.planner.system.BuiltInCollations;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.storage.access.SecuredObject;
+import io.phenixdb.planner.catalog.system.BuiltInCollations;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.EnumType;
-import io.phenixdb.storage.type.ExtendedKind;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.phenixdb.arrow.flight;
 import io.grpc.Context;
 import io.phenixdb.arrow.format.ArrowValues;
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.DateTimeException;

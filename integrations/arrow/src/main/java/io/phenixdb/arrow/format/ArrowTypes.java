@@ -1,12 +1,12 @@
 package io.phenixdb.arrow.format;
 
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.ExtendedKind;
-import io.phenixdb.storage.type.TypeKind;
-import io.phenixdb.storage.type.VectorElement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

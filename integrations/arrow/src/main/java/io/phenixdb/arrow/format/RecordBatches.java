@@ -1,14 +1,14 @@
 package io.phenixdb.arrow.format;
 
 import io.phenixdb.executor.session.ValueConversion;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.VectorColumn;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.VectorColumn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -3,7 +3,7 @@ package io.phenixdb.server.postgres.login;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.server.postgres.message.ClientMessage;
-import io.phenixdb.storage.access.ScramVerifier;
+import io.phenixdb.storage.catalog.access.ScramVerifier;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.phenixdb.server.postgres.login;
 
-import io.phenixdb.storage.access.ScramVerifier;
+import io.phenixdb.storage.catalog.access.ScramVerifier;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.notification.Inbox;
-import io.phenixdb.executor.notification.Notification;
+import io.phenixdb.executor.expression.notification.Inbox;
+import io.phenixdb.executor.expression.notification.Notification;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.UncheckedIOException;

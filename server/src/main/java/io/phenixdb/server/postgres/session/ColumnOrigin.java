@@ -1,15 +1,15 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.planner.PlanningContext;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.planner.system.SystemTable;
-import io.phenixdb.planner.system.SystemTableDefinitions;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;

@@ -1,11 +1,11 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.time.ZoneOffset;
 
 /** Sends the records of a COPY TO STDOUT, each a text, to the client. */

@@ -1,7 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.operator.Notice;
-import io.phenixdb.planner.PlanningContext;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;

@@ -3,7 +3,7 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.planner.plan.command.StatementTag;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

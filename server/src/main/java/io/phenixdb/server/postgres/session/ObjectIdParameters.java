@@ -1,7 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.parser.text.SqlTokens;
-import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import java.util.Arrays;
 
 /**

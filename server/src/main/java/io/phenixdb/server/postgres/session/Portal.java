@@ -2,12 +2,12 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.transaction.Cursor;
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.executor.session.transaction.Cursor;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;

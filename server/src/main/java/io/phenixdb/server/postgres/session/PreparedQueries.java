@@ -2,8 +2,8 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.transaction.Cursors;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
+import io.phenixdb.executor.session.transaction.Cursors;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;

@@ -1,19 +1,19 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.system.ObjectIds;
-import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
 import io.phenixdb.server.postgres.type.WireType;
-import io.phenixdb.storage.batch.Batch;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.LongColumn;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
 import java.util.List;
 
 /** Writes the rows of one result in the forms that the client has asked for. */

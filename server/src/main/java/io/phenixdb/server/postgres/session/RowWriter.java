@@ -1,11 +1,11 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.batch.Batch;
+import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 
 /** Writes the rows of one statement as the messages that its kind asks for. */

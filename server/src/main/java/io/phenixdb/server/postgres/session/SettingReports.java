@@ -2,9 +2,9 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.value.DateStyle;
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.executor.value.IntervalStyle;
+import io.phenixdb.executor.value.codec.DateStyle;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import java.util.LinkedHashMap;

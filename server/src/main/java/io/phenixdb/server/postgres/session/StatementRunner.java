@@ -2,10 +2,10 @@ package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
-import io.phenixdb.executor.transaction.CursorStatement;
-import io.phenixdb.executor.transaction.RequestRules;
-import io.phenixdb.planner.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.command.StatementTag;
+import io.phenixdb.executor.session.transaction.CursorStatement;
+import io.phenixdb.executor.session.transaction.RequestRules;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

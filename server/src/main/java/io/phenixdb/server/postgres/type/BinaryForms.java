@@ -1,16 +1,16 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.batch.DoubleColumn;
-import io.phenixdb.storage.batch.LongColumn;
-import io.phenixdb.storage.batch.VectorColumn;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.VectorElement;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.VectorElement;
 import java.util.Objects;
 
 /** The binary forms of values, as PostgreSQL's and pgvector's types send them. Stateless. */

@@ -1,13 +1,13 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.executor.value.DateTimes;
 import io.phenixdb.executor.value.HeapLimits;
-import io.phenixdb.planner.system.PostgresType;
+import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientMessage;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.TypeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,9 +1,9 @@
 package io.phenixdb.server.postgres.type;
 
 import io.phenixdb.server.postgres.message.ClientMessage;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.type.DataType;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,11 +1,11 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.executor.value.DatetimeOutput;
-import io.phenixdb.executor.value.PostgresValues;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.PostgresValues;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.batch.BytesColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 

@@ -1,10 +1,10 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.executor.value.DatetimeOutput;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.batch.ArrayColumn;
-import io.phenixdb.storage.batch.ColumnVector;
-import io.phenixdb.storage.type.DataType;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 
 /** Writes the values of a column in one of the two forms that clients ask for. Stateless. */
 @FunctionalInterface

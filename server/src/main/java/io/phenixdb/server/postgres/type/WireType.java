@@ -1,8 +1,8 @@
 package io.phenixdb.server.postgres.type;
 
-import io.phenixdb.planner.system.PostgresType;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.VectorElement;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.VectorElement;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.IntervalStyle;
-import io.phenixdb.executor.value.PostgresNumbers;
+import io.phenixdb.executor.value.codec.IntervalStyle;
+import io.phenixdb.executor.value.codec.PostgresNumbers;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.column.type.Numerics;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.type.DataType;
-import io.phenixdb.storage.type.Interval;
-import io.phenixdb.storage.type.Numerics;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -96,8 +96,8 @@ class ValueFormsTest {
       int oid =
           random.nextInt(4) == 0
               ? WireType.oid(
-                  io.phenixdb.storage.type.DataType.array(
-                      io.phenixdb.storage.type.DataType.VARCHAR))
+                  io.phenixdb.storage.column.type.DataType.array(
+                      io.phenixdb.storage.column.type.DataType.VARCHAR))
               : types[random.nextInt(types.length)].oid();
       try {
         ParameterValue.ofBinary(message(bytes), oid);

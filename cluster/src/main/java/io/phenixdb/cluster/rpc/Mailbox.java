@@ -1,0 +1,169 @@
+package io.phenixdb.cluster.rpc;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.error.DatabaseException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one side of a conversation, and the futures that the other completes.
+ * Thread-safe.
+ */
+final class Mailbox {
+  private final Link link;
+  private final long id;
+  private final boolean opener;
+  private final BlockingQueue<Optional<ByteReader>> inbox = new LinkedBlockingQueue<>();
+  private final Map<Long, CompletableFuture<Void>> signals = new ConcurrentHashMap<>();
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile @Nullable DatabaseException endCause;
+  private volatile boolean closedByPeer;
+
+  /** The service that the first message asks for; null afterwards. */
+  private volatile @Nullable String unopened;
+
+  /** A mailbox; {@code service} is null on the side that answers. */
+  Mailbox(Link link, long id, @Nullable String service) {
+    this.link = link;
+    this.id = id;
+    this.opener = service != null;
+    this.unopened = service;
+  }
+
+  Link link() {
+    return link;
+  }
+
+  boolean isOpener() {
+    return opener;
+  }
+
+  void send(ByteWriter frames) {
+    String service = unopened;
+    unopened = null;
+    link.send(
+        service == null ? Link.Kind.FRAMES : Link.Kind.OPEN,
+        id,
+        out -> {
+          if (service != null) {
+            out.putString(service);
+          }
+          out.putBytes(frames.array(), 0, frames.size());
+        });
+  }
+
+  void deliver(ByteReader frames) {
+    inbox.add(Optional.of(frames));
+  }
+
+  /**
+   * The next message, or null after the end. A call cannot be left half done, so it defers
+   * interrupts.
+   */
+  @Nullable ByteReader take() {
+    boolean interrupted = false;
+    try {
+      while (!(hasEnded() && inbox.isEmpty())) {
+        try {
+          return inbox.take().orElse(null);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+      return null;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Tells the other side when a future completes. */
+  void forward(long signal, CompletableFuture<?> future) {
+    if (unopened != null) {
+      send(
+          new ByteWriter(
+              0)); // The other side drops the signals of conversations that it does not know.
+    }
+    var unused =
+        future.whenComplete((_, failure) ->
+            link.send(
+                Link.Kind.SIGNAL,
+                id,
+                out -> {
+                  out.putVarLong(signal);
+                  link.writeError(failure, out);
+                }));
+  }
+
+  /** The future that the other side forwards. It fails if the conversation ends first. */
+  CompletableFuture<Void> expect(long signal) {
+    CompletableFuture<Void> future = meet(signal);
+    if (hasEnded()) {
+      future.completeExceptionally(failure());
+    }
+    return future;
+  }
+
+  void signalled(long signal, @Nullable DatabaseException failure) {
+    CompletableFuture<Void> future = meet(signal);
+    boolean unused =
+        failure == null ? future.complete(null) : future.completeExceptionally(failure);
+  }
+
+  /** A signal may arrive before it is expected. The second of the two removes the entry. */
+  private CompletableFuture<Void> meet(long signal) {
+    CompletableFuture<Void> fresh = new CompletableFuture<>();
+    return signals.putIfAbsent(signal, fresh) == null
+        ? fresh
+        : requireNonNullElse(signals.remove(signal), fresh);
+  }
+
+  boolean hasEnded() {
+    return ended.get();
+  }
+
+  /** The error of calls after the end. */
+  DatabaseException failure() {
+    return endCause instanceof DatabaseException cause
+        ? new DatabaseException(cause.state(), String.valueOf(cause.getMessage()), cause)
+        : Link.lost("the work on another node has ended");
+  }
+
+  /** Ends both sides. */
+  void close(@Nullable DatabaseException cause) {
+    if (!hasEnded() && unopened == null) {
+      link.send(Link.Kind.CLOSE, id, out -> link.writeError(cause, out));
+    }
+    end(cause);
+  }
+
+  void closedByPeer(@Nullable DatabaseException cause) {
+    closedByPeer = true;
+    end(cause);
+  }
+
+  boolean wasClosedByPeer() {
+    return closedByPeer;
+  }
+
+  /** Ends this side. */
+  void end(@Nullable DatabaseException cause) {
+    if (!hasEnded()) {
+      endCause = cause;
+      ended.set(true);
+      link.forget(id);
+      inbox.add(Optional.empty());
+      signals.values().forEach(future -> future.completeExceptionally(failure()));
+    }
+  }
+}

@@ -1,0 +1,362 @@
+package io.phenixdb.cluster.rpc;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.engine.Conversation;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
+import io.phenixdb.storage.runtime.protocol.Since;
+import io.phenixdb.storage.shard.wire.Codec;
+import java.lang.ref.Reference;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call stack that spans two nodes. While a side waits for a reply, its thread runs the other
+ * side's callbacks, so the objects of both stay confined to one thread. Thread-safe.
+ *
+ * <p>A method's return type decides how it is called:
+ *
+ * <ul>
+ *   <li>{@link ByReference}: the proxy is returned at once, and the call travels with the next
+ *       message. Its error is raised when the proxy is used. The result must not be null.
+ *   <li>{@code CompletableFuture<Void>}: the call is sent at once, unless the method is {@link
+ *       Pipelined}. It must make no callback.
+ *   <li>Otherwise the caller waits, unless the method is {@link Pipelined}.
+ * </ul>
+ */
+public final class RpcConversation implements Conversation {
+  private static final long ROOT = 0;
+  private static final int MAX_QUEUED_BYTES = 1 << 16;
+  private static final int CALL = 0;
+  private static final int RETURN = 1;
+  private static final int FAILURE = 2;
+  private static final int RELEASE = 3;
+  private static final int STATUS = 4;
+
+  /** A status frame has the sender's revision from this bit on, which revision 0 ignores. */
+  private static final int REVISION_SHIFT = 36;
+
+  private final Protocol protocol;
+  private final Mailbox mailbox;
+  private final ObjectTable objects = new ObjectTable();
+  private final ReentrantLock lock = new ReentrantLock();
+  private ByteWriter queued = new ByteWriter(0);
+  private Supplier<? extends Catalog> catalog = () -> Link.NO_CATALOG;
+  private LongSupplier status = () -> 0;
+  private volatile long peerStatus;
+
+  /** The opener's ids of objects and signals are odd, and the other side's are even. */
+  private long lastId;
+
+  RpcConversation(Protocol protocol, Mailbox mailbox) {
+    this.protocol = protocol;
+    this.mailbox = mailbox;
+    this.lastId = mailbox.isOpener() ? 1 : 0;
+  }
+
+  Mailbox mailbox() {
+    return mailbox;
+  }
+
+  @Override
+  public void useCatalog(Supplier<? extends Catalog> current) {
+    catalog = current;
+  }
+
+  @Override
+  public void reportStatus(LongSupplier current) {
+    status = current;
+  }
+
+  @Override
+  public long peerStatus() {
+    return peerStatus & ((1L << REVISION_SHIFT) - 1);
+  }
+
+  @Override
+  public int peerRevision() {
+    return (int) (peerStatus >>> REVISION_SHIFT);
+  }
+
+  private boolean peerHas(Method method) {
+    return !(method.getAnnotation(Since.class) instanceof Since since)
+        || since.value() <= peerRevision();
+  }
+
+  @Override
+  public boolean hasEnded() {
+    return mailbox.hasEnded();
+  }
+
+  @Override
+  public boolean wasCutOff() {
+    return mailbox.hasEnded() && !mailbox.wasClosedByPeer();
+  }
+
+  @Override
+  public <T> T service(Class<T> type) {
+    return type.cast(proxy(type, ROOT));
+  }
+
+  @Override
+  public void flush() {
+    lock.lock();
+    try {
+      if (lock.getHoldCount() == 1) {
+        send();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Answers calls on this thread until the conversation ends. */
+  void serve(Object root) {
+    lock.lock();
+    try {
+      objects.export(ROOT, root);
+      if (answerUntilReply() != null) {
+        throw new DatabaseException(
+            SqlState.PROTOCOL_VIOLATION, "a node has sent a reply without a request");
+      }
+    } catch (RuntimeException | Error e) {
+      mailbox.close(RemoteError.of(e).exception());
+    } finally {
+      objects.releaseAll();
+      lock.unlock();
+    }
+  }
+
+  private Object proxy(Class<?> type, long id) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (self, method, arguments) ->
+            switch (method.getDeclaringClass() == Object.class ? method.getName() : "") {
+              case "equals" -> self == arguments[0];
+              case "hashCode" -> System.identityHashCode(self);
+              case "toString" -> "remote " + type.getSimpleName();
+              default ->
+                  peerHas(method)
+                      ? call(self, id, method, arguments == null ? new Object[0] : arguments)
+                      : InvocationHandler.invokeDefault(self, method, arguments);
+            });
+  }
+
+  private Object imported(ByReference<?, ?> reference, long id) {
+    Object proxy = proxy(reference.remote(), id);
+    objects.track(proxy, id);
+    return reference.use(proxy);
+  }
+
+  private long nextId() {
+    lastId += 2;
+    return lastId;
+  }
+
+  // ---- Calling ----
+
+  private @Nullable Object call(
+      Object proxy, long target, Method method, @Nullable Object[] arguments) {
+    lock.lock();
+    try {
+      if (mailbox.hasEnded()) {
+        throw mailbox.failure();
+      }
+      if (queued.size() > MAX_QUEUED_BYTES && lock.getHoldCount() == 1) {
+        send();
+      }
+      long resultId = nextId();
+      queue(
+          CALL,
+          out -> {
+            out.putVarLong(target);
+            out.putInt(protocol.id(method));
+            out.putVarLong(resultId);
+            writeArguments(method, arguments, out);
+          });
+      return result(method, resultId);
+    } finally {
+      lock.unlock();
+      Reference.reachabilityFence(proxy);
+    }
+  }
+
+  private void writeArguments(Method method, @Nullable Object[] arguments, ByteWriter out) {
+    Class<?>[] classes = method.getParameterTypes();
+    Type[] types = method.getGenericParameterTypes();
+    for (int i = 0; i < arguments.length; i++) {
+      if (protocol.reference(classes[i]) instanceof ByReference<?, ?> reference) {
+        out.putVarLong(nextId());
+        objects.export(lastId, reference.serve(requireNonNull(arguments[i])));
+      } else if (arguments[i] instanceof CompletableFuture<?> future) {
+        out.putVarLong(nextId());
+        mailbox.forward(lastId, future);
+      } else {
+        codec(types[i]).write(arguments[i], out, catalog.get());
+      }
+    }
+  }
+
+  private @Nullable Object result(Method method, long resultId) {
+    Class<?> type = method.getReturnType();
+    if (protocol.reference(type) instanceof ByReference<?, ?> reference) {
+      return imported(reference, resultId);
+    } else if (method.isAnnotationPresent(Pipelined.class)) {
+      return type == CompletableFuture.class ? mailbox.expect(resultId) : null;
+    }
+    send();
+    if (type == CompletableFuture.class) {
+      return mailbox.expect(resultId);
+    }
+    Reply reply = answerUntilReply();
+    if (reply == null) {
+      throw mailbox.failure();
+    } else if (reply.failed()) {
+      throw requireNonNull(mailbox.link().readError(reply.in()));
+    }
+    return type == void.class
+        ? null
+        : codec(method.getGenericReturnType()).read(reply.in(), catalog.get());
+  }
+
+  /** Nothing is queued if the frame cannot be encoded. */
+  private void queue(int kind, Consumer<ByteWriter> body) {
+    ByteWriter frame = new ByteWriter(64);
+    frame.putByte(STATUS);
+    frame.putVarLong(status.getAsLong() | (long) Since.CURRENT << REVISION_SHIFT);
+    frame.putByte(kind);
+    body.accept(frame);
+    objects.forEachUnused(id -> {
+      queued.putByte(RELEASE);
+      queued.putVarLong(id);
+    });
+    queued.putBytes(frame.array(), 0, frame.size());
+  }
+
+  private void send() {
+    mailbox.send(queued);
+    queued = new ByteWriter(0);
+  }
+
+  private Codec codec(Type type) {
+    return protocol.codecs().of(type);
+  }
+
+  // ---- Answering ----
+
+  private record Reply(boolean failed, ByteReader in) {}
+
+  /** Runs the other side's calls until its reply arrives; null when the conversation ends first. */
+  private @Nullable Reply answerUntilReply() {
+    try {
+      while (mailbox.take() instanceof ByteReader in) {
+        while (in.remaining() > 0) {
+          int kind = in.getByte();
+          switch (kind) {
+            case STATUS -> peerStatus = in.getVarLong();
+            case RELEASE -> objects.release(in.getVarLong());
+            case CALL -> answer(in);
+            case RETURN, FAILURE -> {
+              return new Reply(kind == FAILURE, in);
+            }
+            default -> throw in.corrupt("a frame of the unknown kind " + kind);
+          }
+        }
+      }
+    } catch (RuntimeException | Error e) {
+      mailbox.close(RemoteError.of(e).exception());
+    }
+    return null;
+  }
+
+  private void answer(ByteReader in) {
+    long target = in.getVarLong();
+    Method method = protocol.method(in.getInt());
+    long resultId = in.getVarLong();
+    @Nullable Object[] arguments = readArguments(method, in);
+    if (objects.hasFailed(target)
+        && method.getReturnType() == void.class
+        && method.isAnnotationPresent(Pipelined.class)) {
+      return; // The next call that waits raises the error.
+    }
+    try {
+      succeed(method, resultId, method.invoke(objects.get(target), arguments));
+    } catch (InvocationTargetException e) {
+      fail(method, resultId, requireNonNull(e.getCause()));
+    } catch (IllegalAccessException | RuntimeException | OutOfMemoryError e) {
+      fail(method, resultId, e);
+    }
+  }
+
+  private @Nullable Object[] readArguments(Method method, ByteReader in) {
+    Class<?>[] classes = method.getParameterTypes();
+    Type[] types = method.getGenericParameterTypes();
+    @Nullable Object[] arguments = new Object[types.length];
+    for (int i = 0; i < arguments.length; i++) {
+      if (protocol.reference(classes[i]) instanceof ByReference<?, ?> reference) {
+        arguments[i] = imported(reference, in.getVarLong());
+      } else if (classes[i] == CompletableFuture.class) {
+        arguments[i] = mailbox.expect(in.getVarLong());
+      } else {
+        arguments[i] = codec(types[i]).read(in, catalog.get());
+      }
+    }
+    return arguments;
+  }
+
+  private void succeed(Method method, long resultId, @Nullable Object result) {
+    if (protocol.reference(method.getReturnType()) instanceof ByReference<?, ?> reference) {
+      objects.export(resultId, reference.serve(requireNonNull(result)));
+    } else if (result instanceof CompletableFuture<?> future) {
+      mailbox.forward(resultId, future);
+    } else if (!method.isAnnotationPresent(Pipelined.class)) {
+      queue(
+          RETURN,
+          out -> {
+            if (method.getReturnType() != void.class) {
+              codec(method.getGenericReturnType()).write(result, out, catalog.get());
+            }
+          });
+      send();
+    }
+  }
+
+  private void fail(Method method, long resultId, Throwable failure) {
+    if (protocol.reference(method.getReturnType()) != null) {
+      objects.export(resultId, RemoteError.of(failure));
+    } else if (method.getReturnType() == CompletableFuture.class) {
+      mailbox.forward(resultId, CompletableFuture.failedFuture(failure));
+    } else if (method.isAnnotationPresent(Pipelined.class)) {
+      throw RemoteError.of(failure).exception();
+    } else {
+      queue(FAILURE, out -> mailbox.link().writeError(failure, out));
+      send();
+    }
+  }
+
+  @Override
+  public void close() {
+    mailbox.close(null);
+    lock.lock();
+    try {
+      objects.releaseAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

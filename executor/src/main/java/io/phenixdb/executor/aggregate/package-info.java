@@ -1,9 +1,0 @@
-/**
- * Hash aggregation, distinct and set operations. Uses {@code operator} and {@code hash}.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.aggregate;
-
-import org.jspecify.annotations.NullMarked;

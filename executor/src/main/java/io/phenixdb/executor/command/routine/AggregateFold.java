@@ -1,0 +1,81 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.value.codec.RowCodec;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.planner.printer.dump.RoutineText;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the transition function of an aggregate over the rows of one group. Used once. */
+final class AggregateFold {
+  private final FunctionDefinition function;
+  private final Statements statements;
+  private final DataType stateType;
+  private final List<DataType> types;
+  private final Sql transition;
+
+  AggregateFold(
+      FunctionDefinition function, DataType stateType, Catalog catalog, Statements statements) {
+    this.function = function;
+    this.statements = statements;
+    this.stateType = stateType;
+    this.types = function.parameters().stream().map(each -> typeOf(each.type())).toList();
+    String name =
+        RoutineText.name(
+            Objects.requireNonNull(function.traits().aggregate()).transition(), catalog);
+    this.transition =
+        Sql.ofExpression(
+            IntStream.rangeClosed(1, types.size() + 1)
+                .mapToObj(number -> "$" + number)
+                .collect(Collectors.joining(", ", name + "(", ")")),
+            1);
+  }
+
+  private DataType typeOf(String written) {
+    return switch (statements.type(written)) {
+      case DeclaredType.Scalar scalar -> scalar.type();
+      case DeclaredType.Row row -> DataType.of(row.asValue());
+    };
+  }
+
+  /**
+   * The last state. A strict function skips rows with a NULL, and without an initial state it
+   * starts from the first argument of the first other row.
+   *
+   * @param rows each a row value of the arguments
+   */
+  @Nullable Object over(@Nullable Object initial, @Nullable Object[] rows) {
+    Object state = initial;
+    boolean started = initial != null || !function.strict();
+    for (Object row : rows) {
+      @Nullable Object[] values = RowCodec.fields((byte[]) Objects.requireNonNull(row));
+      if (function.strict() && Arrays.stream(values).anyMatch(Objects::isNull)) {
+        continue;
+      }
+      state =
+          started || types.isEmpty()
+              ? next(state, values)
+              : new Value(types.getFirst(), values[0]).as(stateType, statements.context());
+      started = true;
+    }
+    return state;
+  }
+
+  private @Nullable Object next(@Nullable Object state, @Nullable Object[] values) {
+    Scope scope = new Scope("", false, Map.of());
+    scope.declare("$1", new Value(stateType, state));
+    for (int i = 0; i < types.size(); i++) {
+      scope.declare("$" + (i + 2), new Value(types.get(i), values[i]));
+    }
+    return statements.value(transition, scope).as(stateType, statements.context());
+  }
+}

@@ -1,0 +1,177 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.parser.routine.Block;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.Step;
+import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Declares variables and gives them values. Confined to one call. */
+final class Assignments {
+  private static final int MAX_SUBSCRIPT = 1 << 24;
+
+  private final Statements statements;
+
+  Assignments(Statements statements) {
+    this.statements = statements;
+  }
+
+  void declare(Block.Declaration declaration, Scope scope) {
+    switch (declaration) {
+      case Block.Alias alias -> scope.declare(alias.name(), scope.require(List.of(alias.target())));
+      case Block.Cursor cursor ->
+          scope.declare(cursor.name(), new Variable.Cursor(cursor.name(), cursor));
+      case Block.Variable variable -> scope.declare(variable.name(), variable(variable, scope));
+    }
+  }
+
+  private Variable variable(Block.Variable declared, Scope scope) {
+    if (declared.type().equalsIgnoreCase("refcursor")) {
+      return new Variable.Cursor(declared.name(), null);
+    }
+    Variable variable =
+        switch (type(declared.type(), scope)) {
+          case DeclaredType.Scalar scalar ->
+              new Variable.Scalar(declared.name(), scalar.type(), null);
+          case DeclaredType.Row row -> new Variable.Fields(declared.name(), row);
+        };
+    variable.constrain(statements.constraints(declared.type()));
+    if (declared.value() instanceof Sql value) {
+      assign(variable, value, scope);
+    }
+    if (variable instanceof Variable.Scalar scalar) {
+      scalar.restrict(declared.constant(), declared.notNull());
+    }
+    return variable;
+  }
+
+  private DeclaredType type(String text, Scope scope) {
+    if (text.indexOf('%') >= 0) {
+      TypeReference reference = TypeReference.of(text);
+      if (!reference.names().isEmpty()
+          && scope.typeOf(reference.names()) instanceof DeclaredType type) {
+        return reference.array() ? type.asArray() : type;
+      }
+    }
+    return statements.type(text);
+  }
+
+  void assign(Step.Assign assign, Scope scope) {
+    Variable target = scope.require(assign.target().names());
+    if (assign.subscript() instanceof Sql subscript) {
+      element(
+          target,
+          statements.number(subscript, scope, "a subscript"),
+          statements.value(assign.value(), scope));
+    } else {
+      assign(target, assign.value(), scope);
+    }
+  }
+
+  private void assign(Variable target, Sql value, Scope scope) {
+    if (target instanceof Variable.Fields fields) {
+      fields.assign(row(value, scope), statements.context());
+    } else {
+      scalar(target).assign(statements.value(value, scope), statements.context());
+    }
+  }
+
+  /**
+   * The row of an expression: a variable that is a row, the fields of a row constructor, or the
+   * columns of a function's result.
+   */
+  Row row(Sql expression, Scope scope) {
+    List<String> names = expression.name();
+    if (!names.isEmpty() && scope.find(names) instanceof Variable.Fields fields) {
+      return fields.get();
+    }
+    Row row = statements.row(expression.spread(), scope);
+    return row.width() == 1 && row.get(0).boxed() == null
+        ? new Row(row.type(), null)
+        : row.unpacked(DeclaredType.Row.RECORD);
+  }
+
+  private void element(Variable target, long subscript, Value value) {
+    Variable.Scalar array = scalar(target);
+    DataType component = array.type().type().component();
+    if (component == null) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH, "only an element of an array can be assigned by a subscript");
+    }
+    if (subscript < 1 || subscript > MAX_SUBSCRIPT) {
+      throw new DatabaseException(
+          SqlState.ARRAY_ELEMENT_ERROR,
+          "subscript " + subscript + " is not between 1 and " + MAX_SUBSCRIPT);
+    }
+    @Nullable Object[] old =
+        array.get().boxed() instanceof Object[] elements ? elements : new Object[0];
+    @Nullable Object[] changed = Arrays.copyOf(old, Math.max(old.length, (int) subscript));
+    changed[(int) subscript - 1] = value.as(component, statements.context());
+    array.set(changed);
+  }
+
+  /** Gives a row to one variable that is a row, or its values to several variables. */
+  void assign(List<Step.Target> targets, Row row, Scope scope) {
+    ExecutionContext context = statements.context();
+    for (int i = 0; i < targets.size(); i++) {
+      Variable target = scope.require(targets.get(i).names());
+      if (targets.size() == 1 && target instanceof Variable.Fields fields) {
+        fields.assign(row, context);
+      } else {
+        assign(target, row.get(i));
+      }
+    }
+  }
+
+  void assign(List<String> target, Value value, Scope scope) {
+    assign(scope.require(target), value);
+  }
+
+  private void assign(Variable target, Value value) {
+    if (target instanceof Variable.Fields fields && value.type().row() instanceof RowType row) {
+      fields.assign(Row.of(DeclaredType.Row.of(row), value.boxed()), statements.context());
+    } else {
+      scalar(target).assign(value, statements.context());
+    }
+  }
+
+  private static Variable.Scalar scalar(Variable variable) {
+    if (variable instanceof Variable.Scalar scalar) {
+      return scalar;
+    }
+    throw new DatabaseException(
+        SqlState.DATATYPE_MISMATCH, "a row or a cursor cannot take a single value");
+  }
+
+  /** Opens a cursor. */
+  Variable.Cursor open(Step.Open open, Scope scope) {
+    Variable.Cursor cursor = scope.cursor(open.cursor());
+    if (open.query() instanceof Step.Source query) {
+      cursor.open(() -> statements.all(query, scope));
+      return cursor;
+    }
+    List<Block.Variable> parameters = cursor.declaration().parameters();
+    if (parameters.size() != open.arguments().size()) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR,
+          "cursor \"" + open.cursor() + "\" takes " + parameters.size() + " arguments");
+    }
+    Scope inner = scope.inner(open.cursor());
+    for (int i = 0; i < parameters.size(); i++) {
+      assign(
+          inner.declare(parameters.get(i).name(), variable(parameters.get(i), scope)),
+          open.arguments().get(i),
+          scope);
+    }
+    cursor.open(() -> statements.all(Step.Source.of(cursor.declaration().query()), inner));
+    return cursor;
+  }
+}

@@ -1,0 +1,446 @@
+package io.phenixdb.executor.command.routine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.parser.routine.Block;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.Step;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.StatementTag;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the body of one call of a routine. Confined to the statement's thread. */
+final class Interpreter {
+  private static final Step.Jump RETURN = new Step.Jump("<return>", false);
+
+  private final RoutineHost host;
+  private final Frame frame;
+  private final Statements statements;
+  private final Assignments assignments;
+  private final Results results;
+  private final Variable.Scalar found = new Variable.Scalar("found", DataType.BOOLEAN, 0L);
+  private long rowCount;
+  private @Nullable DatabaseException handled;
+
+  Interpreter(RoutineHost host, Frame frame, Statements statements, Results results) {
+    this.host = host;
+    this.frame = frame;
+    this.statements = statements;
+    this.assignments = new Assignments(statements);
+    this.results = results;
+  }
+
+  /**
+   * Runs a body in the scope of its parameters; 2F005 when it must return something and does not.
+   */
+  void run(Body body, Scope parameters) {
+    FunctionDefinition function = frame.definition();
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    if (procedural) {
+      parameters.declare("found", found);
+    }
+    boolean returned = RETURN.equals(block(body.block(), parameters));
+    if (procedural && !function.rows() && results.hasOutputs()) {
+      results.addOutputs();
+    } else if (!returned
+        && !function.rows()
+        && !FunctionDefinition.VOID.equals(function.result())) {
+      throw new DatabaseException(
+          SqlState.FUNCTION_EXECUTED_NO_RETURN_STATEMENT,
+          "function " + function.name().name() + " has ended without RETURN");
+    }
+  }
+
+  /** Runs statements; gives the jump that has left them, or null. */
+  private Step.@Nullable Jump steps(List<Step> steps, Scope scope) {
+    for (Step step : steps) {
+      if (step(step, scope) instanceof Step.Jump jump) {
+        return jump;
+      }
+    }
+    return null;
+  }
+
+  private Step.@Nullable Jump step(Step step, Scope scope) {
+    switch (step) {
+      case Block block -> {
+        return block(block, scope);
+      }
+      case Step.If choice -> {
+        return steps(
+            statements.holds(choice.condition(), scope) ? choice.then() : choice.otherwise(),
+            scope);
+      }
+      case Step.While loop -> {
+        return loop(
+            loop.label(),
+            loop.body(),
+            scope,
+            () -> loop.condition() == null || statements.holds(loop.condition(), scope));
+      }
+      case Step.ForRange loop -> {
+        return range(loop, scope);
+      }
+      case Step.ForRows loop -> {
+        try (Rows rows = statements.all(loop.rows(), scope)) {
+          return each(
+              loop.label(),
+              loop.body(),
+              scope,
+              rows::next,
+              row -> assignments.assign(loop.targets(), row, scope));
+        }
+      }
+      case Step.ForCursor loop -> {
+        return cursor(loop, scope);
+      }
+      case Step.ForEach loop -> {
+        return elements(loop, scope);
+      }
+      case Step.Jump jump -> {
+        return jump;
+      }
+      case Step.Return back -> {
+        returned(back.value(), scope);
+        return RETURN;
+      }
+      case Step.ReturnNext next -> returnNext(next, scope);
+      case Step.ReturnQuery query -> returnQuery(query, scope);
+      case Step.Assign assign -> assignments.assign(assign, scope);
+      case Step.Raise raise -> Raising.raise(raise, sql -> text(sql, scope), handled, host);
+      case Step.Run run -> sql(run, scope);
+      case Step.Call call -> call(call, scope);
+      case Step.Open open -> assignments.open(open, scope);
+      case Step.Fetch fetch -> fetch(fetch, scope);
+      case Step.Close close -> {
+        var unused = scope.cursor(close.cursor()).rows();
+        scope.cursor(close.cursor()).close();
+      }
+      case Step.Diagnostics item ->
+          assignments.assign(item.target().names(), diagnostics(item), scope);
+      case Step.EndTransaction end -> endTransaction(end.commit());
+    }
+    return null;
+  }
+
+  private Step.@Nullable Jump block(Block block, Scope outer) {
+    try (Scope scope = outer.inner(block.label())) {
+      block.declarations().forEach(declaration -> assignments.declare(declaration, scope));
+      Step.Jump jump =
+          block.handlers().isEmpty() ? steps(block.steps(), scope) : guarded(block, scope);
+      return jump != null && !jump.label().isEmpty() && jump.label().equals(block.label())
+          ? null
+          : jump;
+    }
+  }
+
+  private Step.@Nullable Jump guarded(Block block, Scope scope) {
+    Runnable undo = host.savepoint();
+    try {
+      return frame.<Step.@Nullable Jump>guarded(() -> steps(block.steps(), scope));
+    } catch (DatabaseException error) {
+      Block.Handler handler =
+          block.handlers().stream()
+              .filter(each ->
+                  each.conditions().stream().anyMatch(name -> Conditions.matches(name, error)))
+              .findFirst()
+              .orElseThrow(() -> error);
+      undo.run();
+      Scope inner = scope.inner("");
+      inner.declare("sqlstate", Value.of(error.code()));
+      inner.declare("sqlerrm", Value.of(error.getMessage()));
+      DatabaseException before = handled;
+      handled = error;
+      try {
+        return steps(handler.steps(), inner);
+      } finally {
+        handled = before;
+      }
+    }
+  }
+
+  /** Runs a body while {@code advance} prepares another turn. */
+  private Step.@Nullable Jump loop(
+      String label, List<Step> body, Scope scope, BooleanSupplier advance) {
+    ExecutionContext context = statements.context();
+    while (advance.getAsBoolean()) {
+      context.checkCancelled();
+      if (steps(body, scope) instanceof Step.Jump jump) {
+        if (!jump.label().isEmpty() && !jump.label().equals(label)) {
+          return jump;
+        }
+        if (!jump.again()) {
+          break;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Runs a body for each item of a source, and sets FOUND. */
+  private <T> Step.@Nullable Jump each(
+      String label,
+      List<Step> body,
+      Scope scope,
+      Supplier<@Nullable T> source,
+      Consumer<T> assign) {
+    boolean[] any = {false};
+    Step.Jump jump =
+        loop(
+            label,
+            body,
+            scope,
+            () -> {
+              T item = source.get();
+              if (item != null) {
+                any[0] = true;
+                assign.accept(item);
+              }
+              return item != null;
+            });
+    found.set(any[0] ? 1L : 0L);
+    return jump;
+  }
+
+  private <T> Step.@Nullable Jump each(
+      String label, List<Step> body, Scope scope, Stream<T> items, Consumer<T> assign) {
+    Iterator<T> source = items.iterator();
+    return each(label, body, scope, () -> source.hasNext() ? source.next() : null, assign);
+  }
+
+  private Step.@Nullable Jump range(Step.ForRange loop, Scope outer) {
+    long from = statements.number(loop.from(), outer, "the first bound of FOR");
+    long to = statements.number(loop.to(), outer, "the second bound of FOR");
+    long by = loop.step() == null ? 1 : statements.number(loop.step(), outer, "the BY of FOR");
+    if (by <= 0 || Stream.of(from, to, by).anyMatch(number -> number != number.intValue())) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "FOR takes bounds of type integer, and a BY that is greater than zero");
+    }
+    Scope scope = outer.inner(loop.label());
+    Variable.Scalar counter = scope.declare(loop.variable(), new Value(DataType.INTEGER, null));
+    return each(
+        loop.label(),
+        loop.body(),
+        scope,
+        Stream.iterate(
+            from, i -> loop.reverse() ? i >= to : i <= to, i -> loop.reverse() ? i - by : i + by),
+        counter::set);
+  }
+
+  private Step.@Nullable Jump cursor(Step.ForCursor loop, Scope outer) {
+    Variable.Cursor cursor = assignments.open(loop.open(), outer);
+    Scope scope = outer.inner(loop.label());
+    Variable.Fields record =
+        scope.declare(
+            loop.variable(), new Variable.Fields(loop.variable(), DeclaredType.Row.RECORD));
+    try {
+      return each(
+          loop.label(),
+          loop.body(),
+          scope,
+          () -> cursor.rows().next(),
+          row -> record.assign(row, statements.context()));
+    } finally {
+      cursor.close();
+    }
+  }
+
+  private Step.@Nullable Jump elements(Step.ForEach loop, Scope scope) {
+    Value array = statements.value(loop.array(), scope);
+    if (array.boxed() == null) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "the array of FOREACH cannot be NULL");
+    }
+    if (dimensions(array.type()) < Math.max(1, loop.slice())) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "FOREACH needs an array of at least "
+              + Math.max(1, loop.slice())
+              + " dimensions, not "
+              + array.type());
+    }
+    return each(
+        loop.label(),
+        loop.body(),
+        scope,
+        slices(array, loop.slice()),
+        value -> assignments.assign(loop.target().names(), value, scope));
+  }
+
+  private static int dimensions(DataType type) {
+    return type.component() == null ? 0 : 1 + dimensions(type.component());
+  }
+
+  private static Stream<Value> slices(Value value, int dimensions) {
+    return dimensions(value.type()) > dimensions && value.boxed() instanceof Object[] parts
+        ? Arrays.stream(parts)
+            .flatMap(part ->
+                slices(new Value(requireNonNull(value.type().component()), part), dimensions))
+        : Stream.of(value);
+  }
+
+  private void returned(@Nullable Sql value, Scope scope) {
+    if (value == null) {
+      return;
+    }
+    if (frame.definition().rows() || results.hasOutputs()) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "RETURN takes no value in a function that returns a set or has output parameters");
+    }
+    addResult(value, scope);
+  }
+
+  private void addResult(Sql value, Scope scope) {
+    if (results.isScalar()) {
+      results.add(statements.value(value, scope));
+    } else {
+      results.add(assignments.row(value, scope));
+    }
+  }
+
+  private void returnNext(Step.ReturnNext next, Scope scope) {
+    requireSet("RETURN NEXT");
+    if (next.value() instanceof Sql value) {
+      addResult(value, scope);
+    } else if (results.hasOutputs()) {
+      results.addOutputs();
+    } else {
+      throw new DatabaseException(SqlState.SYNTAX_ERROR, "RETURN NEXT needs a value");
+    }
+  }
+
+  /** A function in SQL that returns no set returns the first row of its last statement. */
+  private void returnQuery(Step.ReturnQuery query, Scope scope) {
+    if (frame.definition().language() == FunctionDefinition.Language.SQL
+        && !frame.definition().rows()) {
+      results.add(statements.first(query.rows(), scope, false).row());
+      return;
+    }
+    requireSet("RETURN QUERY");
+    counted(
+        statements
+            .run(
+                query.rows(),
+                scope,
+                (type, rows) -> {
+                  for (int i = 0; i < rows.size(); i++) {
+                    results.add(Row.of(type, rows, i));
+                  }
+                  return true;
+                })
+            .count(),
+        true);
+  }
+
+  private void requireSet(String what) {
+    if (!frame.definition().rows()) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH, what + " needs a function that returns a set");
+    }
+  }
+
+  private void counted(long rows, boolean setsFound) {
+    rowCount = rows;
+    if (setsFound) {
+      found.set(rows > 0 ? 1L : 0L);
+    }
+  }
+
+  private void sql(Step.Run run, Scope scope) {
+    boolean written = !run.source().dynamic();
+    if (run.into().isEmpty()) {
+      Statements.Done done = statements.run(run.source(), scope, (type, rows) -> true);
+      if (!run.discards() && !done.type().fields().isEmpty()) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR,
+            "the statement has rows and nothing to take them; write INTO, or PERFORM in the place of SELECT");
+      }
+      counted(done.count(), written && !(done.statement() instanceof Command));
+      return;
+    }
+    Statements.First first = statements.first(run.source(), scope, true);
+    if (first.row().width() == 0) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR, "INTO stands in a statement that returns no rows");
+    }
+    boolean none = first.row().values() == null;
+    boolean changes = !StatementTag.of(first.done().statement()).equals(StatementTag.SELECT);
+    if (first.several() && (run.strict() || (changes && written))) {
+      throw new DatabaseException(SqlState.TOO_MANY_ROWS, "query returned more than one row");
+    }
+    if (none && run.strict()) {
+      throw new DatabaseException(SqlState.NO_DATA_FOUND, "query returned no rows");
+    }
+    assignments.assign(run.into(), first.row(), scope);
+    counted(changes ? first.done().count() : none ? 0 : 1, written);
+  }
+
+  private void call(Step.Call call, Scope scope) {
+    Statements.First first = statements.first(Step.Source.of(call.sql()), scope, false);
+    List<Integer> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
+    for (int i = 0; i < receivers.size(); i++) {
+      if (receivers.get(i) < 0) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR, "the argument for an output parameter must be a variable");
+      }
+      assignments.assign(
+          first.done().bindings().get(receivers.get(i)).names(), first.row().get(i), scope);
+    }
+  }
+
+  private void fetch(Step.Fetch fetch, Scope scope) {
+    Rows rows = scope.cursor(fetch.cursor()).rows();
+    long count = statements.number(fetch.count(), scope, "the position of FETCH");
+    long origin = !fetch.absolute() ? rows.position() : count < 0 ? rows.count() + 1 : 0;
+    Row row = rows.seek(origin + Math.clamp(count, -rows.count() - 1, rows.count() + 1));
+    assignments.assign(fetch.into(), row == null ? new Row(rows.type(), null) : row, scope);
+    counted(row == null ? 0 : 1, true);
+  }
+
+  private @Nullable String text(Sql expression, Scope scope) {
+    List<String> names = expression.name();
+    if (!names.isEmpty() && scope.find(names) instanceof Variable.Fields fields) {
+      return fields.get().values() == null
+          ? null
+          : Value.rowText(fields.get().all(), statements.context());
+    }
+    return statements.value(expression, scope).shown(statements.context());
+  }
+
+  private Value diagnostics(Step.Diagnostics item) {
+    String context = "PL/pgSQL function " + frame.definition().name().name();
+    if (item.stacked()) {
+      return Value.of(Raising.item(item.item(), handled, context));
+    }
+    return switch (item.item()) {
+      case "row_count" -> Value.of(rowCount);
+      case "pg_context" -> Value.of(context);
+      default -> throw Raising.unknownItem(item.item());
+    };
+  }
+
+  private void endTransaction(boolean commit) {
+    if (!frame.endsTransactions()) {
+      throw new DatabaseException(
+          SqlState.INVALID_TRANSACTION_TERMINATION,
+          "invalid transaction termination: only a procedure or DO may end the transaction, outside of blocks with EXCEPTION and without SECURITY DEFINER or SET");
+    }
+    host.endTransaction(commit);
+  }
+}

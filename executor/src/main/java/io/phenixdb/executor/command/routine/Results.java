@@ -1,0 +1,120 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What one call of a routine returns, as it is put together. Confined to that call. */
+final class Results implements AutoCloseable {
+  private static final int BYTES_PER_VALUE = 32;
+
+  private final DeclaredType type;
+  private final List<Supplier<Value>> outputs;
+  private final Statements statements;
+  private final List<Row> rows = new ArrayList<>();
+  private final Buffer memory;
+
+  /**
+   * No rows yet.
+   *
+   * @param outputs the output parameters, or empty
+   */
+  Results(DeclaredType type, List<Supplier<Value>> outputs, Statements statements) {
+    this.type = type;
+    this.outputs = outputs;
+    this.statements = statements;
+    this.memory = new Buffer(statements.context().memory());
+  }
+
+  /** Whether it returns one value, not a row. */
+  boolean isScalar() {
+    return type instanceof DeclaredType.Scalar;
+  }
+
+  boolean hasOutputs() {
+    return !outputs.isEmpty();
+  }
+
+  /** The rows so far, in the declared types. */
+  List<Row> rows() {
+    return rows;
+  }
+
+  /** Adds the current values of the output parameters. */
+  void addOutputs() {
+    keep(
+        new Row(
+            (DeclaredType.Row) type,
+            outputs.stream().map(output -> output.get().boxed()).toArray()));
+  }
+
+  void add(Value value) {
+    add(new Row(single(value.type()), new @Nullable Object[] {value.boxed()}));
+  }
+
+  /** Adds a row; 42804 when it has another number of columns than the result. */
+  void add(Row given) {
+    Row row =
+        type instanceof DeclaredType.Row fields && !fields.fields().isEmpty()
+            ? given.unpacked(fields)
+            : given;
+    DeclaredType.Row wanted =
+        switch (type) {
+          case DeclaredType.Scalar scalar -> single(scalar.type());
+          case DeclaredType.Row fields -> fields;
+        };
+    if (wanted.fields().isEmpty() || row.type().equals(wanted)) {
+      keep(row);
+      return;
+    }
+    if (row.values() == null) {
+      keep(new Row(wanted, null));
+      return;
+    }
+    if (row.width() != wanted.fields().size()) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "a row of "
+              + row.width()
+              + " columns is returned where the function declares "
+              + wanted.fields().size());
+    }
+    ExecutionContext context = statements.context();
+    @Nullable Object[] values = new @Nullable Object[row.width()];
+    Arrays.setAll(values, i -> row.get(i).as(wanted.fields().get(i).type(), context));
+    keep(new Row(wanted, values));
+  }
+
+  private static DeclaredType.Row single(DataType type) {
+    return new DeclaredType.Row(List.of(new DeclaredType.Field("value", type)));
+  }
+
+  private void keep(Row row) {
+    long bytes = 0;
+    for (int i = 0; i < row.width(); i++) {
+      bytes +=
+          BYTES_PER_VALUE
+              + switch (row.get(i).boxed()) {
+                case byte[] text -> text.length;
+                case float[] vector -> (long) Float.BYTES * vector.length;
+                case Object[] array -> (long) BYTES_PER_VALUE * array.length;
+                case null, default -> 0;
+              };
+    }
+    memory.add(bytes);
+    rows.add(row);
+  }
+
+  @Override
+  public void close() {
+    memory.close();
+  }
+}

@@ -1,0 +1,65 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What routines need of the session and of the statement that runs them. Confined to the
+ * statement's thread.
+ */
+public interface RoutineHost {
+  /** The transaction that statements run in now. */
+  Transaction transaction();
+
+  /** What planning depends on now. */
+  PlanningContext planning();
+
+  /** A context to run a plan in. */
+  ExecutionContext execution(@Nullable Object[] parameters);
+
+  /** Runs a command or an EXPLAIN. */
+  Outcome run(PlannedStatement statement, @Nullable Object[] parameters);
+
+  /** The columns of what {@link #run} gives. */
+  List<PlannedStatement.ResultColumn> columns(PlannedStatement statement);
+
+  /** The rules of tables for rows that no plan has computed. */
+  RowRules rowRules();
+
+  /** Whether the session fires triggers. */
+  boolean firesTriggers();
+
+  /** Tells the client something. */
+  void notice(Notice notice);
+
+  /** Gives what undoes all that happens from now on. */
+  Runnable savepoint();
+
+  /** The same for a statement that may run again, and keeps its locks for that. */
+  Runnable beforeAttempt();
+
+  /**
+   * Does something with other privileges and settings.
+   *
+   * @param user null to keep the current one
+   */
+  <T> T as(@Nullable String user, Map<String, String> settings, Supplier<T> work);
+
+  /**
+   * Ends the transaction and begins another; 2D000 unless the statement is a transaction of its
+   * own.
+   */
+  void endTransaction(boolean commit);
+
+  /** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
+  void defer(TriggerCall call);
+}

@@ -1,0 +1,331 @@
+package io.phenixdb.executor.command.routine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Routines;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the functions, procedures and triggers of one statement. Confined to the statement's thread.
+ */
+public final class RoutineRunner implements Routines {
+  /** Calls within calls; the Java stack has room for these. */
+  private static final int MAX_DEPTH = 150;
+
+  /** How often a statement runs that loses races. */
+  private static final int MAX_RUNS = 1_000;
+
+  private final RoutineHost host;
+  private final RoutineCache cache;
+  private int depth;
+  private int triggerDepth;
+
+  /** The lost race that a statement has given up on, which the statements around it pass on. */
+  private @Nullable DatabaseException abandoned;
+
+  /** A runner for a statement. */
+  public RoutineRunner(RoutineHost host, RoutineCache cache) {
+    this.host = host;
+    this.cache = cache;
+  }
+
+  @Override
+  public Triggers triggers() {
+    return host.transaction().catalog().triggers().isEmpty() || !host.firesTriggers()
+        ? Triggers.NONE
+        : new TriggerQueue(this, host);
+  }
+
+  @Override
+  public @Nullable Object call(
+      InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
+    FunctionDefinition definition = function.definition();
+    if (function.shape() == InterpretedFunction.Shape.FOLD) {
+      Statements statements =
+          new Statements(this, host, cache, new Frame(function, definition.id(), false));
+      return arguments[1] instanceof Object[] rows
+          ? new AggregateFold(definition, type, host.transaction().catalog(), statements)
+              .over(arguments[0], rows)
+          : arguments[0];
+    }
+    boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
+    List<Row> rows =
+        skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments);
+    ExecutionContext context = host.execution(arguments);
+    if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
+      DeclaredType.Row nothing =
+          new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
+      rows = List.of(new Row(nothing, new Object[] {new byte[0]}));
+    }
+    return switch (function.shape()) {
+      case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
+      case VALUES ->
+          rows.stream().map(row -> value(row, requireNonNull(type.component()), context)).toArray();
+      case ROWS ->
+          rows.isEmpty() && !definition.rows()
+              ? new Object[] {packed(List.of(), context)}
+              : rows.stream().map(row -> packed(row.all(), context)).toArray();
+    };
+  }
+
+  private static @Nullable Object value(Row row, DataType type, ExecutionContext context) {
+    if (row.values() == null) {
+      return null;
+    }
+    boolean single = row.width() == 1 && (type.row() == null || row.get(0).type().row() != null);
+    return (single ? row.get(0) : row.packed()).as(type, context);
+  }
+
+  private static byte[] packed(List<Value> row, ExecutionContext context) {
+    StringBuilder json = new StringBuilder("[");
+    for (Value value : row) {
+      json.append(json.length() == 1 ? "" : ",");
+      if (value.text(context) instanceof String text) {
+        JsonText.quote(json, text);
+      } else {
+        json.append("null");
+      }
+    }
+    return json.append(']').toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Runs CALL or DO.
+   *
+   * @param topLevel whether it may end the transaction
+   */
+  public Outcome run(Command.RunProcedure call, @Nullable Object[] parameters, boolean topLevel) {
+    @Nullable Object[] arguments = new @Nullable Object[0];
+    if (call.arguments() instanceof PlannedStatement.Query query) {
+      ExecutionContext context = host.execution(parameters);
+      context.keepToThread();
+      try (BatchCursor cursor = cache.compile(query).open(context)) {
+        arguments = Row.values(requireNonNull(cursor.next()), 0);
+      }
+    }
+    long id = call.procedure().definition().id();
+    List<Row> rows =
+        invoke(
+            new Frame(call.procedure(), id == 0 ? cache.anonymousOwner() : id, topLevel),
+            arguments);
+    if (call.columns().isEmpty()) {
+      return Outcome.DONE;
+    }
+    ColumnVector[] columns =
+        rows.getFirst().all().stream()
+            .map(value -> BoxedValues.repeat(value.type(), value.boxed(), 1))
+            .toArray(ColumnVector[]::new);
+    return Outcome.rows(List.of(Batch.of(1, columns)));
+  }
+
+  private List<Row> invoke(Frame frame, @Nullable Object[] arguments) {
+    FunctionDefinition function = frame.definition();
+    Statements statements = new Statements(this, host, cache, frame);
+    Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
+    List<Supplier<Value>> outputs = new ArrayList<>();
+    List<DeclaredType.Field> fields = new ArrayList<>();
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    int given = 0;
+    int number = 0;
+    for (FunctionDefinition.Parameter parameter :
+        Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
+      boolean column = number >= function.parameters().size();
+      boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
+      boolean passed = input || function.traits().procedure();
+      Variable variable = variable(parameter, input ? arguments[given] : null, statements);
+      Consumer<Value> constraints = statements.constraints(parameter.type());
+      variable.constrain(constraints);
+      if (input && !constraints.equals(Variable.UNCONSTRAINED)) {
+        constraints.accept(valueOf(variable));
+      }
+      given += passed ? 1 : 0;
+      number++;
+      if (procedural || input) {
+        scope.declare("$" + (procedural ? number : given), variable);
+        scope.declare(parameter.name(), variable);
+      }
+      if (column || parameter.isOutput()) {
+        outputs.add(() -> valueOf(variable));
+        fields.add(new DeclaredType.Field(parameter.name(), valueOf(variable).type()));
+      }
+    }
+    DeclaredType result =
+        fields.isEmpty()
+            ? statements.type(requireNonNull(function.result()))
+            : new DeclaredType.Row(fields);
+    List<Row> rows = interpret(frame, statements, scope, new Results(result, outputs, statements));
+    Consumer<Value> constraints =
+        fields.isEmpty()
+            ? statements.constraints(requireNonNull(function.result()))
+            : Variable.UNCONSTRAINED;
+    if (!constraints.equals(Variable.UNCONSTRAINED)) {
+      rows.forEach(row ->
+          constraints.accept(result instanceof DeclaredType.Row ? row.packed() : row.get(0)));
+    }
+    return rows;
+  }
+
+  private static Variable variable(
+      FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
+    return switch (statements.type(parameter.type())) {
+      case DeclaredType.Scalar scalar ->
+          new Variable.Scalar(parameter.name(), scalar.type(), value);
+      case DeclaredType.Row row -> {
+        Variable.Fields fields = new Variable.Fields(parameter.name(), row);
+        fields.assign(Row.of(row, value), statements.context());
+        yield fields;
+      }
+    };
+  }
+
+  private static Value valueOf(Variable parameter) {
+    return parameter instanceof Variable.Fields row
+        ? row.get().packed()
+        : ((Variable.Scalar) parameter).get();
+  }
+
+  private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
+    FunctionDefinition function = frame.definition();
+    FunctionDefinition.Options options = function.traits();
+    depth++;
+    try (results;
+        var _ = statements.withOwnSnapshots()) {
+      if (depth > MAX_DEPTH) {
+        throw new DatabaseException(
+            SqlState.STATEMENT_TOO_COMPLEX,
+            "functions and triggers call each other deeper than "
+                + MAX_DEPTH
+                + " levels, at "
+                + function.name().name());
+      }
+      String user =
+          options.definer()
+              ? host.transaction()
+                  .catalog()
+                  .access()
+                  .owner(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id()))
+              : null;
+      return host.as(
+          user,
+          options.settings(),
+          () -> {
+            new Interpreter(host, frame, statements, results).run(cache.body(function), scope);
+            return results.rows();
+          });
+    } finally {
+      depth--;
+    }
+  }
+
+  /** Fires a trigger that was deferred, unless it has been dropped since. */
+  public void fire(TriggerCall call) {
+    if (host.transaction().catalog().triggers().contains(call.trigger())) {
+      var unused = fire(call, Map.of());
+    }
+  }
+
+  /** Whether the row is in the trigger's partition, if it has one, and its WHEN holds. */
+  boolean applies(TriggerCall call) {
+    long partitionId = call.trigger().traits().partitionId();
+    if (partitionId != 0
+        && call.trigger().eachRow()
+        && !holds(
+            call,
+            new PartitionConditions(call.table())
+                .within(
+                    partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD))) {
+      return false;
+    }
+    return !(call.trigger().condition() instanceof String condition) || holds(call, condition);
+  }
+
+  private boolean holds(TriggerCall call, String condition) {
+    Statements statements =
+        new Statements(this, host, cache, frame(call).ofCondition(call.table(), condition));
+    return statements.holds(
+        Sql.ofExpression(condition, -1),
+        TriggerVariables.of(call, false, Map.of(), statements.context()));
+  }
+
+  /**
+   * Fires a trigger.
+   *
+   * @param tables its transition tables
+   * @return the row that its function returns, without hidden columns; null for NULL
+   */
+  @Nullable Row fire(TriggerCall call, Map<String, Rows> tables) {
+    Frame frame = frame(call);
+    Statements statements = new Statements(this, host, cache, frame);
+    Scope scope =
+        TriggerVariables.of(
+            call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
+    boolean counts = call.trigger().before() && call.trigger().eachRow();
+    triggerDepth++;
+    try {
+      List<Row> rows =
+          interpret(
+              frame,
+              statements,
+              scope,
+              new Results(
+                  counts ? DeclaredType.Row.of(call.table()) : DeclaredType.Row.RECORD,
+                  List.of(),
+                  statements));
+      return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
+    } finally {
+      triggerDepth--;
+    }
+  }
+
+  @Override
+  public boolean inTrigger() {
+    return triggerDepth > 0;
+  }
+
+  private Frame frame(TriggerCall call) {
+    FunctionDefinition function =
+        requireNonNull(host.transaction().catalog().function(call.trigger().functionId()));
+    return new Frame(
+        new InterpretedFunction(function, InterpretedFunction.Shape.VALUE, null),
+        call.trigger().id(),
+        false);
+  }
+
+  /** Whether a statement should run again after a failure of its n-th run. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean shouldRerun(DatabaseException failure, int run) {
+    if (run == MAX_RUNS) {
+      abandoned = failure;
+    }
+    return failure.state() == SqlState.SERIALIZATION_FAILURE && failure != abandoned;
+  }
+}

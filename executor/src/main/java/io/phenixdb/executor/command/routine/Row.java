@@ -1,0 +1,66 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.RowCodec;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of a row with the names and types of its fields.
+ *
+ * @param values one for each field, in its layout; null for a row that is NULL as a whole
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
+  /** A row of a batch. */
+  static Row of(DeclaredType.Row type, Batch batch, int row) {
+    return new Row(type, values(batch, row));
+  }
+
+  /** The values of a row of a batch. */
+  static @Nullable Object[] values(Batch batch, int row) {
+    @Nullable Object[] values = new @Nullable Object[batch.width()];
+    Arrays.setAll(values, i -> BoxedValues.get(batch.column(i), row));
+    return values;
+  }
+
+  /** The fields of a row value. */
+  static Row of(DeclaredType.Row type, @Nullable Object boxed) {
+    return new Row(type, boxed == null ? null : RowCodec.fields((byte[]) boxed));
+  }
+
+  /** The fields of its only column if that is a row, unless the wanted type nests so too. */
+  Row unpacked(DeclaredType.Row wanted) {
+    boolean nested = wanted.fields().size() == 1 && wanted.fields().getFirst().type().row() != null;
+    return width() == 1 && !nested && get(0).type().row() instanceof RowType inner
+        ? of(DeclaredType.Row.of(inner), get(0).boxed())
+        : this;
+  }
+
+  /** The row as one value. */
+  Value packed() {
+    DataType whole = DataType.of(type.asValue());
+    return new Value(whole, values == null ? null : RowCodec.box(values, whole));
+  }
+
+  int width() {
+    return type.fields().size();
+  }
+
+  /** The value of a field; NULL beyond the last. */
+  Value get(int field) {
+    return field >= width()
+        ? Value.of(null)
+        : new Value(type.fields().get(field).type(), values == null ? null : values[field]);
+  }
+
+  List<Value> all() {
+    return IntStream.range(0, width()).mapToObj(this::get).toList();
+  }
+}

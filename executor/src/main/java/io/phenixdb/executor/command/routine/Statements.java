@@ -1,0 +1,389 @@
+package io.phenixdb.executor.command.routine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.monitor.workload.SessionCounters;
+import io.phenixdb.executor.monitor.workload.StatementTracker;
+import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.CompiledPlan;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ModifyResult;
+import io.phenixdb.executor.operator.Notice;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.Step;
+import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.StatementTag;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the SQL of one call of a routine. Confined to the statement's thread. */
+final class Statements {
+
+  private final RoutineRunner routines;
+  private final RoutineHost host;
+  private final RoutineCache cache;
+  private final Frame frame;
+
+  /** Whether the body of a volatile routine runs. */
+  private boolean ownSnapshots;
+
+  /** Whether the snapshot of the calling statement has been saved. */
+  private boolean saved;
+
+  /** Ends {@link #withOwnSnapshots}. */
+  interface SnapshotScope extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /**
+   * What a statement has done.
+   *
+   * @param type of its rows; without fields where it has none
+   * @param count how many rows it has changed or, for a query, given
+   */
+  record Done(
+      PlannedStatement statement,
+      List<EmbeddedPlan.Binding> bindings,
+      DeclaredType.Row type,
+      long count) {}
+
+  /** Takes the rows of a statement. */
+  interface Receiver {
+    /** Takes some rows; tells whether it wants more. */
+    boolean take(DeclaredType.Row type, Batch rows);
+  }
+
+  Statements(RoutineRunner routines, RoutineHost host, RoutineCache cache, Frame frame) {
+    this.routines = routines;
+    this.host = host;
+    this.cache = cache;
+    this.frame = frame;
+  }
+
+  /**
+   * At READ COMMITTED, gives each statement of a volatile routine a new snapshot. The calling
+   * statement keeps its own.
+   */
+  SnapshotScope withOwnSnapshots() {
+    ownSnapshots = frame.writes();
+    return () -> {
+      ownSnapshots = false;
+      if (saved) {
+        saved = false;
+        host.transaction().restoreSnapshot();
+      }
+    };
+  }
+
+  private void takeSnapshot() {
+    if (!saved && !frame.isTopLevel()) {
+      host.transaction().saveSnapshot();
+      saved = true;
+    }
+    host.transaction().startStatement();
+  }
+
+  /** A context for conversions and temporary rows. */
+  ExecutionContext context() {
+    return host.execution(new @Nullable Object[0]);
+  }
+
+  DeclaredType type(String text) {
+    return frame.collated(cache.type(text, frame.planning(host)));
+  }
+
+  /** Refuses the values that a declared type does not allow, if it is a domain. */
+  Consumer<Value> constraints(String type) {
+    if (!cache.isDomain(type, frame.planning(host))) {
+      return Variable.UNCONSTRAINED;
+    }
+    Sql cast = Sql.ofExpression("CAST($1 AS " + TypeReference.Collated.of(type).type() + ")", 0);
+    return value -> {
+      Scope scope = new Scope("", false, Map.of());
+      scope.declare("$1", value);
+      var unused = value(cast, scope);
+    };
+  }
+
+  /** The value of an expression. */
+  Value value(Sql expression, Scope scope) {
+    Row row = row(expression, scope);
+    if (row.width() != 1) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR, "an expression gives " + row.width() + " columns, not one");
+    }
+    return row.get(0);
+  }
+
+  /** The one row of an expression; it is NULL where the expression has a FROM that finds none. */
+  Row row(Sql expression, Scope scope) {
+    First first = first(Step.Source.of(expression), scope, true);
+    if (first.several()) {
+      throw new DatabaseException(
+          SqlState.CARDINALITY_VIOLATION, "an expression gives more than one row");
+    }
+    return first.row();
+  }
+
+  /** The value of an expression that must not be NULL, as a whole number. */
+  long number(Sql expression, Scope scope, String what) {
+    if (value(expression, scope).as(DataType.BIGINT, context()) instanceof Long number) {
+      return number;
+    }
+    throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, what + " cannot be NULL");
+  }
+
+  boolean holds(Sql condition, Scope scope) {
+    return value(condition, scope).as(DataType.BOOLEAN, context()) instanceof Long truth
+        && truth != 0;
+  }
+
+  /** The first row of a statement, which is NULL where there is none. */
+  record First(Done done, Row row, boolean several) {}
+
+  /**
+   * Runs a statement for its first row.
+   *
+   * @param counts whether it matters if there is a second
+   */
+  First first(Step.Source source, Scope scope, boolean counts) {
+    List<Row> rows = new ArrayList<>(2);
+    int most = counts ? 2 : 1;
+    Done done =
+        run(
+            source,
+            scope,
+            (type, batch) -> {
+              for (int i = 0; i < batch.size() && rows.size() < most; i++) {
+                rows.add(Row.of(type, batch, i));
+              }
+              return rows.size() < most;
+            });
+    return new First(
+        done, rows.isEmpty() ? new Row(done.type(), null) : rows.getFirst(), rows.size() > 1);
+  }
+
+  /** All rows of a statement; the caller closes them. */
+  Rows all(Step.Source source, Scope scope) {
+    List<Rows> rows = new ArrayList<>(1);
+    try {
+      Done done =
+          run(
+              source,
+              scope,
+              (type, batch) -> {
+                if (rows.isEmpty()) {
+                  rows.add(new Rows(type, context()));
+                }
+                rows.getFirst().add(batch);
+                return true;
+              });
+      if (done.type().fields().isEmpty()) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR, "the statement returns no rows to go through");
+      }
+      return rows.isEmpty() ? new Rows(done.type(), context()) : rows.removeFirst();
+    } finally {
+      rows.forEach(Rows::close);
+    }
+  }
+
+  /** Runs a statement, or all statements of an EXECUTE, of which the last gives the rows. */
+  Done run(Step.Source source, Scope scope, Receiver receiver) {
+    if (!source.dynamic()) {
+      return run(source.sql(), scope, receiver);
+    }
+    String text = value(source.sql(), scope).text(context());
+    if (text == null) {
+      throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the text of EXECUTE is NULL");
+    }
+    Scope arguments = scope.apart();
+    for (int i = 0; i < source.using().size(); i++) {
+      arguments.declare("$" + (i + 1), value(source.using().get(i), scope));
+    }
+    List<Sql> all = Body.split(text);
+    Done done =
+        new Done(
+            new Command.ChangeCatalog("", List.of(), null), List.of(), DeclaredType.Row.RECORD, 0);
+    for (int i = 0; i < all.size(); i++) {
+      // Line 0 keeps the text apart from the same one in the body, which sees the variables.
+      done =
+          run(
+              new Sql(all.get(i).text(), 0),
+              arguments,
+              i == all.size() - 1 ? receiver : (type, rows) -> true);
+    }
+    return done;
+  }
+
+  private Done run(Sql sql, Scope scope, Receiver receiver) {
+    PlanningContext planning = frame.planning(host);
+    RoutineCache.Prepared known = cache.find(frame.owner(), sql, planning);
+    if (!ownSnapshots
+        || !host.transaction().isolation().hasStatementSnapshots()
+        || (known != null && !known.readsTables() && !known.callsRoutine())) {
+      return run(bind(known, sql, scope, planning), scope, receiver);
+    }
+    for (int run = 1; ; run++) {
+      takeSnapshot();
+      planning = frame.planning(host);
+      Bound bound = bind(cache.find(frame.owner(), sql, planning), sql, scope, planning);
+      Runnable undo = host.beforeAttempt();
+      boolean[] delivered = {false};
+      try {
+        return run(
+            bound,
+            scope,
+            (type, rows) -> {
+              delivered[0] = true;
+              return receiver.take(type, rows);
+            });
+      } catch (DatabaseException failure) {
+        if (delivered[0]
+            || !bound.prepared().isRepeatable()
+            || !routines.shouldRerun(failure, run)) {
+          throw failure;
+        }
+        undo.run();
+      }
+    }
+  }
+
+  /** A plan with the values of its variables. */
+  private record Bound(Sql sql, RoutineCache.Prepared prepared, @Nullable Object[] parameters) {}
+
+  private Bound bind(
+      RoutineCache.@Nullable Prepared known, Sql sql, Scope scope, PlanningContext planning) {
+    RoutineCache.Prepared prepared = known;
+    @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
+    if (prepared == null || parameters == null) {
+      prepared = cache.prepare(frame.owner(), sql, planning, scope);
+      parameters = requireNonNull(prepared.parameters(scope, host));
+    }
+    return new Bound(sql, prepared, parameters);
+  }
+
+  private Done run(Bound bound, Scope scope, Receiver receiver) {
+    RoutineCache.Prepared prepared = bound.prepared();
+    StatementTracker tracker = prepared.tracker();
+    SessionCounters counters =
+        tracker == null ? null : tracker.counters(bound.sql().text(), List.of());
+    if (counters == null) {
+      return run(prepared, bound.parameters(), scope, receiver);
+    }
+    ExecutionContext caller = context();
+    long readBefore = caller.rowsRead();
+    long start = System.nanoTime();
+    Done done = run(prepared, bound.parameters(), scope, receiver);
+    counters.addNested(done.count(), System.nanoTime() - start, caller.rowsRead() - readBefore);
+    return done;
+  }
+
+  private Done run(
+      RoutineCache.Prepared prepared,
+      @Nullable Object[] parameters,
+      Scope scope,
+      Receiver receiver) {
+    PlannedStatement statement = prepared.plan().statement();
+    DeclaredType.Row type = prepared.type();
+    long count;
+    if (prepared.query() instanceof CompiledPlan query) {
+      count = query(query, execution(prepared, parameters, scope), type, receiver);
+    } else if (prepared.modification() instanceof CompiledModification modification) {
+      requireWrites(statement);
+      var unused = host.beforeAttempt(); // A modification undoes itself when it fails.
+      host.transaction().setRowRules(host.rowRules());
+      ModifyResult result = modification.run(execution(prepared, parameters, scope));
+      result.returning().forEach(batch -> receiver.take(type, batch));
+      count = result.updateCount();
+    } else {
+      return command(prepared.plan(), parameters, receiver);
+    }
+    return new Done(statement, prepared.plan().bindings(), type, count);
+  }
+
+  private ExecutionContext execution(
+      RoutineCache.Prepared prepared, @Nullable Object[] parameters, Scope scope) {
+    ExecutionContext context = host.execution(parameters);
+    context.checkCancelled();
+    scope.offerTables(context);
+    if (prepared.callsRoutine()) {
+      context.keepToThread();
+    }
+    return context;
+  }
+
+  private static long query(
+      CompiledPlan query, ExecutionContext context, DeclaredType.Row type, Receiver receiver) {
+    long count = 0;
+    try (BatchCursor cursor = query.open(context)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        context.checkCancelled();
+        count += batch.size();
+        if (!receiver.take(type, batch)) {
+          break;
+        }
+      }
+    }
+    return count;
+  }
+
+  private Done command(EmbeddedPlan plan, @Nullable Object[] parameters, Receiver receiver) {
+    PlannedStatement statement = plan.statement();
+    switch (statement) {
+      case Command.Begin _,
+          Command.Commit _,
+          Command.Rollback _,
+          Command.Savepoint _,
+          Command.ReleaseSavepoint _,
+          Command.RollbackToSavepoint _,
+          Command.SetTransaction _,
+          Command.SetSnapshot _,
+          Command.Discard _ ->
+          throw new DatabaseException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              StatementTag.of(statement)
+                  + " cannot run in a routine; a block with EXCEPTION undoes its own work");
+      case Command.ShowOption _, Command.RunProcedure _ -> {}
+      default -> requireWrites(statement);
+    }
+    Outcome outcome =
+        statement instanceof Command.RunProcedure call
+            ? routines.run(call, parameters, frame.endsTransactions())
+            : host.run(statement, parameters);
+    DeclaredType.Row type = DeclaredType.Row.of(host.columns(statement));
+    outcome.warnings().forEach(text -> host.notice(new Notice("NOTICE", "00000", text, "", "")));
+    outcome.rows().forEach(batch -> receiver.take(type, batch));
+    return new Done(
+        statement,
+        plan.bindings(),
+        type,
+        outcome.rows().isEmpty()
+            ? Math.max(0, outcome.updateCount())
+            : outcome.rows().stream().mapToLong(Batch::size).sum());
+  }
+
+  private void requireWrites(PlannedStatement statement) {
+    if (!frame.writes()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          StatementTag.of(statement) + " is not allowed in a function that is not volatile");
+    }
+  }
+}

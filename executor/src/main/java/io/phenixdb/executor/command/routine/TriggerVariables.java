@@ -1,0 +1,62 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The variables that a trigger function begins with. Stateless. */
+final class TriggerVariables {
+  private TriggerVariables() {}
+
+  static Scope of(
+      TriggerCall call, boolean columnsFirst, Map<String, Rows> tables, ExecutionContext context) {
+    TriggerDefinition trigger = call.trigger();
+    QualifiedName table =
+        trigger.relationId() == call.table().id()
+            ? call.table().name()
+            : context.transaction().catalog().relationOf(trigger);
+    Scope scope = new Scope("", columnsFirst, tables);
+    DeclaredType.Row type = DeclaredType.Row.of(call.table());
+    scope
+        .declare(RowVariables.NEW, new Variable.Fields(RowVariables.NEW, type))
+        .assign(new Row(type, visible(call.newRow(), call.table())), context);
+    scope
+        .declare(RowVariables.OLD, new Variable.Fields(RowVariables.OLD, type))
+        .assign(new Row(type, visible(call.oldRow(), call.table())), context);
+    scope.declare("tg_op", Value.of(call.event().name()));
+    scope.declare("tg_name", Value.of(trigger.name()));
+    scope.declare("tg_when", Value.of(context.transaction().catalog().timingOf(trigger)));
+    scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
+    scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
+    scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
+    scope.declare("tg_relid", Value.of(ObjectIds.of(trigger.relationId())));
+    scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
+    scope.declare(
+        "tg_argv",
+        new Value(
+            DataType.array(DataType.VARCHAR),
+            trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
+    return scope;
+  }
+
+  /** The ordinals of the columns that NEW and OLD have. */
+  static int[] ordinals(TableDefinition table) {
+    return IntStream.range(0, table.columns().size())
+        .filter(i -> !table.columns().get(i).isHidden())
+        .toArray();
+  }
+
+  private static @Nullable Object @Nullable [] visible(
+      @Nullable Object @Nullable [] row, TableDefinition table) {
+    return row == null ? null : Arrays.stream(ordinals(table)).mapToObj(i -> row[i]).toArray();
+  }
+}

@@ -1,0 +1,87 @@
+package io.phenixdb.executor.command.routine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.expression.ConstantEvaluator;
+import io.phenixdb.executor.function.cast.CastEvaluator;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value with its type.
+ *
+ * @param boxed in the layout of the type
+ */
+record Value(DataType type, @Nullable Object boxed) {
+  static Value of(@Nullable String text) {
+    return new Value(DataType.VARCHAR, text == null ? null : text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static Value of(long number) {
+    return new Value(DataType.BIGINT, number);
+  }
+
+  /**
+   * The same in another type, as an assignment converts it: by a cast, or else through its text.
+   */
+  @Nullable Object as(DataType wanted, ExecutionContext context) {
+    if (boxed == null || type.equals(wanted)) {
+      return boxed;
+    }
+    try {
+      return new CastEvaluator(new ConstantEvaluator(boxed, type), wanted, false).value(context);
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.CANNOT_COERCE || type.isCharacter()) {
+        throw failure;
+      }
+      return Value.of(text(context)).as(wanted, context);
+    }
+  }
+
+  /** The text that a cast gives, or null. */
+  @Nullable String text(ExecutionContext context) {
+    Object text =
+        type.kind() == TypeKind.VARCHAR
+            ? boxed
+            : new CastEvaluator(new ConstantEvaluator(boxed, type), DataType.VARCHAR, false)
+                .value(context);
+    return text == null ? null : new String((byte[]) text, StandardCharsets.UTF_8);
+  }
+
+  /** The text that PostgreSQL shows, or null. */
+  @Nullable String shown(ExecutionContext context) {
+    DatetimeOutput output = context.datetimeOutput();
+    return boxed != null && PostgresValues.isOwn(type, output)
+        ? PostgresValues.text(BoxedValues.repeat(type, boxed, 1), 0, output)
+        : text(context);
+  }
+
+  /** The text of a row of values, such as {@code (1,"a b",)}. */
+  static String rowText(List<Value> row, ExecutionContext context) {
+    StringJoiner joined = new StringJoiner(",", "(", ")");
+    for (Value value : row) {
+      String text = value.shown(context);
+      boolean plain =
+          text == null
+              || (!text.isEmpty()
+                  && text.chars()
+                      .noneMatch(c -> "\"\\(),".indexOf(c) >= 0 || Character.isWhitespace(c)));
+      joined.add(
+          plain
+              ? Objects.toString(text, "")
+              : '"' + requireNonNull(text).replace("\\", "\\\\").replace("\"", "\"\"") + '"');
+    }
+    return joined.toString();
+  }
+}

@@ -1,0 +1,204 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.parser.routine.Block;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A variable of a routine. Confined to one call. */
+sealed interface Variable {
+  /** The constraints of a type that is no domain. */
+  Consumer<Value> UNCONSTRAINED = _ -> {};
+
+  /** Has the values that are assigned from now on checked by the constraints of a domain. */
+  default void constrain(Consumer<Value> domain) {}
+
+  /** One value. */
+  final class Scalar implements Variable {
+    private final String name;
+    private final DeclaredType.Scalar type;
+    private @Nullable Object value;
+    private boolean constant;
+    private boolean notNull;
+    private Consumer<Value> constraints = UNCONSTRAINED;
+
+    Scalar(String name, DataType type, @Nullable Object value) {
+      this.name = name;
+      this.type = new DeclaredType.Scalar(type);
+      this.value = value;
+    }
+
+    DeclaredType.Scalar type() {
+      return type;
+    }
+
+    Value get() {
+      return new Value(type.type(), value);
+    }
+
+    @Override
+    public void constrain(Consumer<Value> domain) {
+      constraints = domain;
+    }
+
+    /** Restricts the assignments that follow. */
+    void restrict(boolean isConstant, boolean isNotNull) {
+      notNull = isNotNull;
+      set(value);
+      constant = isConstant;
+    }
+
+    void assign(Value other, ExecutionContext context) {
+      set(other.as(type.type(), context));
+    }
+
+    /** Takes a value in the layout of its type. */
+    void set(@Nullable Object other) {
+      if (constant) {
+        throw new DatabaseException(
+                SqlState.DATA_EXCEPTION, "variable \"" + name + "\" is declared CONSTANT")
+            .raised("22005", null);
+      }
+      if (other == null && notNull) {
+        throw new DatabaseException(
+            SqlState.NULL_VALUE_NOT_ALLOWED, "variable \"" + name + "\" is declared NOT NULL");
+      }
+      constraints.accept(new Value(type.type(), other));
+      value = other;
+    }
+  }
+
+  /** A row: of a fixed type, or a record that takes the type of what is assigned. */
+  final class Fields implements Variable {
+    private final String name;
+    private final boolean fixed;
+    private DeclaredType.Row type;
+    private List<Scalar> fields = List.of();
+    private boolean absent = true;
+    private @Nullable Consumer<Value> constraints;
+
+    Fields(String name, DeclaredType.Row type) {
+      this.name = name;
+      this.type = type;
+      this.fixed = !type.fields().isEmpty();
+      shape(type);
+    }
+
+    @Override
+    public void constrain(Consumer<Value> domain) {
+      if (!domain.equals(UNCONSTRAINED)) {
+        constraints = domain;
+      }
+    }
+
+    private void shape(DeclaredType.Row other) {
+      type = other;
+      fields =
+          other.fields().stream()
+              .map(field -> new Scalar(field.name(), field.type(), null))
+              .toList();
+    }
+
+    /** Its type; 55000 for a record that has none yet. */
+    DeclaredType.Row type() {
+      if (fields.isEmpty()) {
+        throw new DatabaseException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "record \"" + name + "\" is not assigned yet");
+      }
+      return type;
+    }
+
+    /** The field of a name; 42703 when there is none. */
+    Scalar field(String wanted) {
+      int count = type().fields().size();
+      for (int i = 0; i < count; i++) {
+        if (fields.get(i).name.equals(wanted)) {
+          return fields.get(i);
+        }
+      }
+      throw new DatabaseException(
+          SqlState.UNDEFINED_COLUMN, "record \"" + name + "\" has no field \"" + wanted + "\"");
+    }
+
+    Scalar field(int position) {
+      return fields.get(position);
+    }
+
+    Row get() {
+      @Nullable Object[] values = fields.stream().map(field -> field.value).toArray();
+      return new Row(
+          type, absent && Arrays.stream(values).allMatch(Objects::isNull) ? null : values);
+    }
+
+    void assign(Row given, ExecutionContext context) {
+      Row row = fixed ? given.unpacked(type) : given;
+      if (!fixed && !row.type().equals(type)) {
+        shape(row.type());
+      }
+      absent = row.values() == null;
+      for (int i = 0; i < fields.size(); i++) {
+        fields.get(i).assign(row.get(i), context);
+      }
+      if (constraints != null) {
+        constraints.accept(get().packed());
+      }
+    }
+  }
+
+  /** A cursor; it has rows while it is open. */
+  final class Cursor implements Variable {
+    private final String name;
+    private final Block.@Nullable Cursor declaration;
+    private @Nullable Rows rows;
+
+    /** A cursor with its query, or an unbound one for null. */
+    Cursor(String name, Block.@Nullable Cursor declaration) {
+      this.name = name;
+      this.declaration = declaration;
+    }
+
+    /** Its parameters and its query; 42601 for an unbound cursor. */
+    Block.Cursor declaration() {
+      if (declaration == null) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR,
+            "cursor \"" + name + "\" has no query; write OPEN " + name + " FOR ...");
+      }
+      return declaration;
+    }
+
+    void open(Supplier<Rows> query) {
+      if (rows != null) {
+        throw new DatabaseException(
+            SqlState.DUPLICATE_CURSOR, "cursor \"" + name + "\" is open already");
+      }
+      rows = query.get();
+    }
+
+    /** Its rows; 34000 unless it is open. */
+    Rows rows() {
+      if (rows == null) {
+        throw new DatabaseException(
+            SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" is not open");
+      }
+      return rows;
+    }
+
+    /** Closes it if it is open. */
+    void close() {
+      if (rows != null) {
+        rows.close();
+        rows = null;
+      }
+    }
+  }
+}

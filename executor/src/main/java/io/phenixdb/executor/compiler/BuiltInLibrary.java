@@ -1,0 +1,37 @@
+package io.phenixdb.executor.compiler;
+
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.contrib.ContribFunction;
+import io.phenixdb.executor.function.contrib.HstoreFunction;
+import io.phenixdb.executor.function.contrib.PaillierFunction;
+import io.phenixdb.executor.function.network.NetworkFunction;
+import io.phenixdb.executor.function.range.RangeFunction;
+import io.phenixdb.executor.function.row.RowImageFunction;
+import io.phenixdb.executor.function.standard.PostgresFunction;
+import io.phenixdb.executor.function.text.BitStringFunction;
+import io.phenixdb.executor.function.vector.OpenVectorFunction;
+import io.phenixdb.planner.catalog.builtin.FunctionLibrary;
+import io.phenixdb.planner.catalog.builtin.LibraryFunction;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Hands the enums of {@link ComputedFunction}s to the planner. */
+public final class BuiltInLibrary implements FunctionLibrary {
+
+  @Override
+  public List<LibraryFunction> functions() {
+    return Stream.<ComputedFunction[]>of(
+            OpenVectorFunction.values(),
+            BitStringFunction.values(),
+            HstoreFunction.values(),
+            NetworkFunction.values(),
+            RangeFunction.values(),
+            ContribFunction.values(),
+            PaillierFunction.values(),
+            PostgresFunction.values(),
+            RowImageFunction.values())
+        .<LibraryFunction>flatMap(Arrays::stream)
+        .toList();
+  }
+}

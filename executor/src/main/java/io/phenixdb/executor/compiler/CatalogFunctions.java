@@ -1,0 +1,61 @@
+package io.phenixdb.executor.compiler;
+
+import io.phenixdb.executor.expression.CatalogCalls;
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Hands calls of functions about the catalog over to what knows it. Stateless. */
+final class CatalogFunctions {
+  private CatalogFunctions() {}
+
+  /** The computation of a function. */
+  static RowFunction.Factory of(CatalogFunction function) {
+    return args -> {
+      CatalogCalls calls = args.context().catalogCalls();
+      @Nullable Object[] values = new Object[args.count()];
+      return (row, out) -> {
+        for (int i = 0; i < values.length; i++) {
+          values[i] = value(args, i, row);
+        }
+        append(out, calls.call(function, values));
+      };
+    };
+  }
+
+  private static @Nullable Object value(Arguments args, int argument, int row) {
+    if (args.isNull(argument, row)) {
+      return null;
+    }
+    TypeKind kind = args.type(argument).kind();
+    return switch (kind) {
+      case BOOLEAN -> args.longAt(argument, row) != 0;
+      case TINYINT, SMALLINT, INTEGER, BIGINT -> args.longAt(argument, row);
+      case CHAR, VARCHAR -> args.string(argument, row);
+      default ->
+          throw new DatabaseException(
+              SqlState.UNDEFINED_FUNCTION,
+              "an object of the catalog is named by a text or an OID, not by a " + kind);
+    };
+  }
+
+  private static void append(ColumnBuilder out, @Nullable Object value) {
+    switch (value) {
+      case null -> out.appendNull();
+      case String text -> out.appendString(text);
+      case Long number -> out.appendLong(number);
+      case Boolean flag -> out.appendLong(flag ? 1 : 0);
+      case List<?> elements -> {
+        elements.forEach(element -> append(out.elements(), element));
+        out.endArray();
+      }
+      default -> throw new IllegalStateException("no value of a function: " + value);
+    }
+  }
+}

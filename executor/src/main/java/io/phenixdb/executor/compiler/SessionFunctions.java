@@ -1,0 +1,193 @@
+package io.phenixdb.executor.compiler;
+
+import io.phenixdb.executor.expression.EvaluationContext;
+import io.phenixdb.executor.expression.SessionChannels;
+import io.phenixdb.executor.expression.notification.Notification;
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.EdgeProbability;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+
+/** Functions that tell about the session, and random UUIDs. */
+final class SessionFunctions {
+  /** How long a sleep goes on before it looks whether the statement is cancelled. */
+  private static final double SLEEP_STEP_NANOS = 10_000_000;
+
+  private SessionFunctions() {}
+
+  /** The computation of a function. */
+  public static RowFunction.Factory of(SessionFunction function) {
+    return switch (function) {
+      case CURRENT_USER -> args -> (row, out) -> out.appendString(args.context().user());
+      case SESSION_USER -> args -> (row, out) -> out.appendString(args.context().sessionUser());
+      case CURRENT_SCHEMA ->
+          args ->
+              (row, out) -> out.appendString(args.context().schemaName(args.context().schema()));
+      case CURRENT_CATALOG -> args -> (row, out) -> out.appendString(args.context().catalogName());
+      case VERSION -> args -> (row, out) -> out.appendString(args.context().version());
+      case CURRENT_SETTING ->
+          args ->
+              (row, out) -> {
+                boolean optional = args.count() > 1 && args.longAt(1, row) != 0;
+                try {
+                  out.appendString(args.context().setting(args.string(0, row)));
+                } catch (DatabaseException e) {
+                  if (!optional || e.state() != SqlState.UNDEFINED_OBJECT) {
+                    throw e;
+                  }
+                  out.appendNull();
+                }
+              };
+      case SET_CONFIG ->
+          args ->
+              (row, out) -> {
+                if (args.isNull(0, row)) {
+                  throw new DatabaseException(
+                      SqlState.INVALID_ARGUMENT, "SET_CONFIG needs the name of a setting");
+                }
+                String value = args.isNull(1, row) ? null : args.string(1, row);
+                boolean local = !args.isNull(2, row) && args.longAt(2, row) != 0;
+                out.appendString(
+                    args.context().sessions().change(args.string(0, row), value, local));
+              };
+      case CURRVAL ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().currentSequenceValue(args.longAt(0, row)));
+      case SEQUENCE_VALUE ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().sequencePlace(args.longAt(0, row)).value());
+      case SEQUENCE_IS_CALLED ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().sequencePlace(args.longAt(0, row)).taken() ? 1 : 0);
+      case LASTVAL -> args -> (row, out) -> out.appendLong(args.context().lastSequenceValue());
+      case SETVAL ->
+          args ->
+              (row, out) -> {
+                long value = args.longAt(1, row);
+                boolean taken = args.count() < 3 || args.longAt(2, row) != 0;
+                args.context().setSequenceValue(args.longAt(0, row), value, taken);
+                out.appendLong(value);
+              };
+      case SESSION_ID -> args -> (row, out) -> out.appendLong(args.context().sessions().ownId());
+      case CANCEL_SESSION ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().sessions().cancel(args.longAt(0, row)) ? 1 : 0);
+      case END_SESSION ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().sessions().end(args.longAt(0, row)) ? 1 : 0);
+      case PG_BLOCKING_PIDS ->
+          args ->
+              (row, out) -> {
+                args.context()
+                    .sessions()
+                    .blockersOf(args.longAt(0, row))
+                    .forEach(out.elements()::appendLong);
+                out.endArray();
+              };
+      case PG_EXPORT_SNAPSHOT ->
+          args -> (row, out) -> out.appendString(args.context().exportSnapshot());
+      case PG_NOTIFY ->
+          args ->
+              (row, out) -> {
+                requireMayNotify(args.context());
+                String channel = args.isNull(0, row) ? "" : args.string(0, row);
+                String payload = args.isNull(1, row) ? "" : args.string(1, row);
+                args.context().sessions().channels().send(channel, payload);
+                out.appendString("");
+              };
+      case PG_SLEEP ->
+          args ->
+              (row, out) -> {
+                sleep(args.doubleAt(0, row), args.context());
+                out.appendString("");
+              };
+      case LISTENING_CHANNELS ->
+          args ->
+              (row, out) -> {
+                List<String> channels = args.context().sessions().channels().listening();
+                channels.forEach(out.elements()::appendString);
+                out.endArray();
+              };
+      case NOTIFICATIONS_TAKEN ->
+          args ->
+              (row, out) -> {
+                SessionChannels channels = args.context().sessions().channels();
+                channels
+                    .take(args.longAt(0, row), args.context()::checkCancelled)
+                    .forEach(each -> out.elements().appendString(json(each)));
+                out.endArray();
+              };
+      case GEN_RANDOM_UUID -> args -> (row, out) -> append(out, UUID.randomUUID());
+      case UUIDV7 -> SessionFunctions::timeOrdered;
+      case EDGE_PROBABILITY -> EdgeProbability::open;
+    };
+  }
+
+  /**
+   * UUIDs of version 7 (RFC 9562): milliseconds, then 12 bits of their fraction, then chance. Those
+   * of one batch ascend.
+   */
+  private static RowFunction timeOrdered(Arguments args) {
+    long[] last = {0};
+    return (row, out) -> {
+      Instant now = Instant.now();
+      long fraction = (now.getNano() % 1_000_000) * 4096L / 1_000_000;
+      last[0] = Math.max(now.toEpochMilli() << 12 | fraction, last[0] + 1);
+      long time = last[0] >>> 12 << 16 | 0x7000 | last[0] & 0xFFF;
+      append(out, new UUID(time, UUID.randomUUID().getLeastSignificantBits()));
+    };
+  }
+
+  /** A trigger may announce a change that the token allows. */
+  private static void requireMayNotify(EvaluationContext context) {
+    if (context.sessions().isNarrowed() && !context.inTrigger()) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: a narrowed token cannot send notifications");
+    }
+  }
+
+  private static void sleep(double seconds, EvaluationContext context) {
+    long start = System.nanoTime();
+    for (double left = seconds * 1e9;
+        left > 0;
+        left = seconds * 1e9 - (double) (System.nanoTime() - start)) {
+      context.checkCancelled();
+      LockSupport.parkNanos((long) Math.min(left, SLEEP_STEP_NANOS));
+    }
+  }
+
+  private static String json(Notification notification) {
+    StringBuilder text = new StringBuilder("{\"channel\": ");
+    JsonText.quote(text, notification.channel());
+    text.append(", \"payload\": ");
+    JsonText.quote(text, notification.payload());
+    return text.append(", \"session_id\": ")
+        .append(notification.sessionId())
+        .append('}')
+        .toString();
+  }
+
+  private static void append(ColumnBuilder out, UUID uuid) {
+    byte[] bytes =
+        ByteBuffer.allocate(16)
+            .putLong(uuid.getMostSignificantBits())
+            .putLong(uuid.getLeastSignificantBits())
+            .array();
+    out.appendBytes(bytes, 0, bytes.length);
+  }
+}

@@ -1,0 +1,199 @@
+package io.phenixdb.executor.connection.avatica;
+
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.jdbc.spi.RowProgress;
+import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection: a session, its statements, and the lock that gives the session to one thread at a
+ * time, whatever threads the client's requests arrive on.
+ */
+final class MetaConnection {
+  private static final int NOTHING = -1;
+
+  private final Session session;
+  private final String catalog;
+  private final StorageEngine engine;
+  private final Supplier<ConnectionLimits> limits;
+  private final LongSupplier nanoClock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Map<Integer, MetaStatement> statements = new ConcurrentHashMap<>();
+  private final AtomicInteger nextStatement = new AtomicInteger(1);
+  private volatile int running = NOTHING;
+  private volatile long lastUsedNanos;
+  private volatile boolean extendedKinds = true;
+  private volatile boolean sizedIntegers = true;
+
+  MetaConnection(
+      Session session,
+      Database database,
+      Supplier<ConnectionLimits> limits,
+      LongSupplier nanoClock) {
+    this.limits = limits;
+    this.session = session;
+    this.catalog = database.name();
+    this.engine = database.engine();
+    this.nanoClock = nanoClock;
+    this.lastUsedNanos = nanoClock.getAsLong();
+  }
+
+  StorageEngine engine() {
+    return engine;
+  }
+
+  Session session() {
+    return session;
+  }
+
+  /**
+   * Whether a {@code Long} means BIGINT. Remote drivers of earlier releases send every integer as
+   * one.
+   */
+  boolean hasSizedIntegers() {
+    return sizedIntegers;
+  }
+
+  void setSizedIntegers(boolean sized) {
+    sizedIntegers = sized;
+  }
+
+  /** Whether the driver knows the kinds NUMERIC and INTERVAL. */
+  boolean hasExtendedKinds() {
+    return extendedKinds;
+  }
+
+  /** Notes how many kinds of values a remote driver knows. */
+  void knowsKinds(int count) {
+    extendedKinds = count > ValueKind.INTERVAL.ordinal();
+  }
+
+  /** The session's time zone. */
+  ZoneId zone() {
+    return session.zone();
+  }
+
+  /** The name of the database. */
+  String catalog() {
+    return catalog;
+  }
+
+  /** Takes the session for a statement; {@link #unlock} must follow. */
+  void lock(int statementId) {
+    lock.lock();
+    if (lock.getHoldCount() == 1) {
+      session.beginRequest();
+      running = statementId;
+    }
+  }
+
+  void unlock() {
+    if (lock.getHoldCount() == 1) {
+      running = NOTHING;
+    }
+    lock.unlock();
+  }
+
+  /** Notes that the client is there. */
+  void touch() {
+    lastUsedNanos = nanoClock.getAsLong();
+  }
+
+  /** Nanoseconds since the client was last heard of; 0 while a statement runs. */
+  long idleNanos() {
+    return running == NOTHING ? nanoClock.getAsLong() - lastUsedNanos : 0;
+  }
+
+  /** What the connection may take. */
+  ConnectionLimits limits() {
+    return limits.get();
+  }
+
+  /**
+   * Adds a statement.
+   *
+   * @throws DatabaseException 53400 when the connection has as many as it may
+   */
+  MetaStatement addStatement(int id, MetaStatement.@Nullable Text text) {
+    int most = limits.get().statements();
+    if (statements.size() >= most) {
+      throw new DatabaseException(
+          SqlState.CONFIGURATION_LIMIT_EXCEEDED,
+          "the connection has "
+              + most
+              + " statements open, as many as it may; close those that are done");
+    }
+    MetaStatement statement = new MetaStatement(this, id, text);
+    statements.put(id, statement);
+    return statement;
+  }
+
+  int nextStatementId() {
+    return nextStatement.getAndIncrement();
+  }
+
+  @Nullable MetaStatement statement(int id) {
+    return statements.get(id);
+  }
+
+  void closeStatement(int id) {
+    MetaStatement statement = statements.remove(id);
+    if (statement != null) {
+      statement.close();
+    }
+  }
+
+  /** Cancels a statement, whether it is running now or has an open result. */
+  void cancel(int statementId) {
+    MetaStatement statement = statements.get(statementId);
+    if (running == statementId) {
+      session.cancelRequest();
+    } else if (statement != null) {
+      statement.cancelOpenResult();
+    }
+  }
+
+  /** How far a statement is, if it is running now. */
+  RowProgress progress(int statementId) {
+    if (running != statementId) {
+      return RowProgress.UNKNOWN;
+    }
+    // Results that are still open began before it.
+    return session.running().stream()
+        .max(Comparator.comparingLong(StatementActivity::startedMillis))
+        .map(activity -> new RowProgress(activity.rowsDone(), activity.rowsTotal()))
+        .orElse(RowProgress.UNKNOWN);
+  }
+
+  /** Cancels whatever runs. */
+  void cancel() {
+    session.cancelRequest();
+  }
+
+  /** Closes statements and session. */
+  void close() {
+    lock.lock();
+    try {
+      for (Integer id : List.copyOf(statements.keySet())) {
+        closeStatement(id);
+      }
+      session.close();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package io.phenixdb.executor.file.copy;
+
+import io.phenixdb.executor.file.text.FieldValues;
+import io.phenixdb.executor.file.text.RecordReader;
+import io.phenixdb.executor.file.text.TextColumn;
+import io.phenixdb.executor.file.text.TextColumn.Nulls;
+import io.phenixdb.executor.file.text.TextRecord;
+import io.phenixdb.executor.file.text.ValueStyle;
+import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Which column of a table each field of a text goes to: by their order, or by a header that names
+ * columns of the table.
+ *
+ * @param columns ordinals of the columns, in the order of the fields
+ */
+record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
+
+  /**
+   * Looks at the header, if there is one, and passes it. Without the option HEADER the first record
+   * is a row, unless it has exactly the names of the columns and could not be one.
+   */
+  static FieldPlaces of(RecordReader records, Command.CopyFrom copy, boolean tabbed, String name) {
+    FileOptions options = copy.options();
+    boolean matches = "match".equalsIgnoreCase(options.text(FileOption.HEADER));
+    boolean header = matches || options.flag(FileOption.HEADER, false);
+    FieldPlaces usual = new FieldPlaces(copy, copy.columns());
+    boolean none = !header && (tabbed || options.has(FileOption.HEADER));
+    if (none || !records.next()) {
+      return usual;
+    }
+    List<String> names = texts(records.record());
+    List<String> expected = usual.names();
+    boolean same = equal(names, expected);
+    if (!header) {
+      if (!same || usual.holdsTextsAlone()) {
+        records.again();
+      }
+      return usual;
+    }
+    if (matches && !same) {
+      throw new DatabaseException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "the header of "
+              + name
+              + " names "
+              + names
+              + " where the columns are "
+              + expected
+              + "; name them in the file's order, as in COPY t (a, b) FROM ...");
+    }
+    return same || copy.listed() ? usual : byName(names, copy, usual, name);
+  }
+
+  /** A header that names columns of the table alone tells where the fields go. */
+  private static FieldPlaces byName(
+      List<String> names, Command.CopyFrom copy, FieldPlaces usual, String file) {
+    List<Integer> found = new ArrayList<>();
+    int misplaced = 0;
+    for (int i = 0; i < names.size(); i++) {
+      int ordinal = ordinal(names.get(i), copy.table().columns());
+      if (ordinal >= 0 && !found.contains(ordinal)) {
+        found.add(ordinal);
+        boolean place = i < copy.columns().size() && copy.columns().get(i) == ordinal;
+        misplaced += place ? 0 : 1;
+      }
+    }
+    if (found.size() == names.size()) {
+      return new FieldPlaces(copy, found);
+    }
+    if (misplaced > 0) {
+      throw new DatabaseException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "the header of "
+              + file
+              + " names "
+              + names
+              + " where the table has "
+              + usual.names()
+              + ": name the columns in the file's order, as in COPY t (a, b) FROM ..., or choose"
+              + " them, as in INSERT INTO t SELECT a, b FROM '"
+              + file
+              + "'");
+    }
+    return usual;
+  }
+
+  private static int ordinal(String name, List<ColumnDefinition> columns) {
+    for (int i = 0; i < columns.size(); i++) {
+      ColumnDefinition column = columns.get(i);
+      if (!column.isHidden() && !column.isGenerated() && column.name().equalsIgnoreCase(name)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private static List<String> texts(TextRecord record) {
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < record.size(); i++) {
+      texts.add(record.text(i).strip());
+    }
+    return texts;
+  }
+
+  private static boolean equal(List<String> names, List<String> columns) {
+    boolean equal = names.size() == columns.size();
+    for (int i = 0; equal && i < names.size(); i++) {
+      equal = names.get(i).equalsIgnoreCase(columns.get(i));
+    }
+    return equal;
+  }
+
+  private boolean holdsTextsAlone() {
+    return columns.stream()
+        .map(i -> copy.table().columns().get(i).type().kind())
+        .allMatch(kind ->
+            kind == TypeKind.CHAR || kind == TypeKind.VARCHAR || kind == TypeKind.VARBINARY);
+  }
+
+  private List<String> names() {
+    return columns.stream().map(i -> copy.table().columns().get(i).name()).toList();
+  }
+
+  /** How many fields a record has. */
+  int width() {
+    return columns.size();
+  }
+
+  /** What turns the fields into values. */
+  List<FieldValues> values(List<DataType> types, DatetimeInput datetimes) {
+    ValueStyle style = ValueStyle.of(copy.options());
+    List<String> names = names();
+    List<FieldValues> values = new ArrayList<>();
+    for (int i = 0; i < names.size(); i++) {
+      values.add(
+          new FieldValues(
+              new TextColumn(
+                  names.get(i), i, types.get(i), style, nulls(names.get(i)), false, null),
+              datetimes));
+    }
+    return values;
+  }
+
+  private Nulls nulls(String column) {
+    return isForced(FileOption.FORCE_NOT_NULL, column)
+        ? Nulls.NEVER
+        : isForced(FileOption.FORCE_NULL, column) ? Nulls.ALWAYS : Nulls.UNQUOTED;
+  }
+
+  private boolean isForced(FileOption option, String column) {
+    List<String> forced = copy.options().list(option);
+    return forced.contains("*") || forced.contains(column);
+  }
+}

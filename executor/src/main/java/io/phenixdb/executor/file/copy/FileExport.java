@@ -1,0 +1,99 @@
+package io.phenixdb.executor.file.copy;
+
+import com.github.luben.zstd.ZstdOutputStream;
+import io.phenixdb.executor.file.FileFormat;
+import io.phenixdb.executor.file.FileNames;
+import io.phenixdb.executor.file.RowWriter;
+import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.session.CommandContext;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** COPY TO: writes the rows of a query to a file. Thread-safe. */
+public final class FileExport {
+  private final PlanRunner runner;
+
+  /** An export that runs its query with a runner. */
+  public FileExport(PlanRunner runner) {
+    this.runner = runner;
+  }
+
+  /**
+   * Runs the statement in the context's transaction.
+   *
+   * @return rows written
+   */
+  public long run(Command.CopyTo copy, @Nullable Object[] parameters, CommandContext context) {
+    Path path = FileNames.path(copy.file());
+    FileFormat format = FileFormats.ofCopy(copy.format(), new SourceFile(path));
+    return CopyFiles.write(
+        path,
+        out -> {
+          // A stream that compresses is closed for its end; what is below it stays open.
+          OutputStream compressed = compressed(path, new Unclosed(out));
+          long rows = writeAll(copy, format, compressed, parameters, context);
+          compressed.close();
+          return rows;
+        });
+  }
+
+  private static OutputStream compressed(Path path, OutputStream out) throws IOException {
+    String name = path.toString().toLowerCase(Locale.ROOT);
+    return name.endsWith(".gz")
+        ? new GZIPOutputStream(out)
+        : name.endsWith(".zst") ? new ZstdOutputStream(out) : out;
+  }
+
+  private long writeAll(
+      Command.CopyTo copy,
+      FileFormat format,
+      OutputStream out,
+      @Nullable Object[] parameters,
+      CommandContext context)
+      throws IOException {
+    ExecutionContext execution = context.execution(parameters, null);
+    List<FileColumn> columns =
+        copy.query().columns().stream()
+            .map(column -> new FileColumn(column.label(), column.type()))
+            .toList();
+    RowWriter writer = format.writer(out, columns, copy.options(), execution.zone());
+    long rows = 0;
+    try (BatchCursor cursor = runner.open(copy.query().plan(), execution)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        context.activity().cancellation().check();
+        writer.write(batch);
+        rows += batch.size();
+        context.activity().tell(rows, -1);
+      }
+    }
+    writer.finish();
+    return rows;
+  }
+
+  private static final class Unclosed extends java.io.FilterOutputStream {
+    Unclosed(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() throws IOException {
+      flush();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.phenixdb.executor.file.copy;
+
+import io.phenixdb.executor.file.FileFormat;
+import io.phenixdb.executor.file.FileNames;
+import io.phenixdb.executor.file.ReadableFile;
+import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.executor.file.text.CsvFormat;
+import io.phenixdb.executor.file.text.TabFormat;
+import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.executor.session.CommandContext;
+import io.phenixdb.executor.session.CopySource;
+import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileRequest;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * COPY FROM: inserts the rows of files, all or none. Records of a text go to the columns by their
+ * order or a header, the columns of other files by their names. Thread-safe.
+ */
+public final class FileImport {
+  private final PlanRunner runner;
+
+  /** An import that runs its INSERT with a runner. */
+  public FileImport(PlanRunner runner) {
+    this.runner = runner;
+  }
+
+  /** Runs the statement in the context's transaction; gives the rows inserted. */
+  public Outcome run(Command.CopyFrom copy, CommandContext context) {
+    try (Triggers triggers =
+        context.execution(new @Nullable Object[0], null).routines().triggers()) {
+      triggers.begin(Triggers.Change.of(copy.table(), TriggerDefinition.Event.INSERT));
+      Outcome outcome =
+          load(
+              copy,
+              context,
+              columns -> new BatchInserter(runner, copy, columns, context, triggers));
+      triggers.finish();
+      return outcome;
+    }
+  }
+
+  private Outcome load(
+      Command.CopyFrom copy,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
+    String data = copy.data();
+    if (data != null) {
+      FileFormat format = FileFormats.named(copy.format().isEmpty() ? "text" : copy.format());
+      return text(copy, format, context, inserters).run(data);
+    }
+    String file = copy.file();
+    if (file == null) {
+      return sent(copy, context, inserters);
+    }
+    List<SourceFile> files = FileNames.find(List.of(file));
+    FileFormat format = FileFormats.ofCopy(copy.format(), files.getFirst());
+    return format instanceof CsvFormat || format instanceof TabFormat
+        ? text(copy, format, context, inserters).run(files)
+        : Outcome.count(table(copy, format, files, context, inserters));
+  }
+
+  /** Inserts rows that the client sends as the statement runs. */
+  private Outcome sent(
+      Command.CopyFrom copy,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
+    CopySource source = context.copySource();
+    if (source == null) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR,
+          "COPY FROM STDIN has no rows",
+          0,
+          0,
+          "they follow in the same text: COPY t FROM STDIN; then a line a row, then a line \\.",
+          null);
+    }
+    if (copy.format().equalsIgnoreCase(PhysicalPlan.Records.BINARY)) {
+      copy.options().requireOnly(Set.of(), "binary data");
+      BatchInserter inserter = inserters.apply(copy.columns());
+      return Outcome.count(
+          insert(source.binary(inserter.types()), inserter, "the data", -1, context));
+    }
+    FileFormat format = FileFormats.named(copy.format().isEmpty() ? "text" : copy.format());
+    return text(copy, format, context, inserters).run(source.text(copy.columns().size()));
+  }
+
+  /** Inserts all rows; {@code total} is their number, or negative when nobody knows. */
+  private static long insert(
+      BatchCursor rows, BatchInserter inserter, String name, long total, CommandContext context) {
+    long read = 0;
+    try (rows) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        long before = read;
+        context.activity().cancellation().check();
+        inserter.insert(batch, row -> "row " + (before + row + 1) + " of " + name);
+        read += batch.size();
+        context.activity().tell(read, total < 0 ? total : Math.max(read, total));
+      }
+    }
+    return inserter.inserted();
+  }
+
+  private TextImport text(
+      Command.CopyFrom copy,
+      FileFormat format,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
+    if (!(format instanceof CsvFormat || format instanceof TabFormat)) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED, "rows behind COPY FROM STDIN are csv or text");
+    }
+    copy.options().requireOnly(format.options(), "a " + format.name() + " file");
+    return new TextImport(inserters, copy, format instanceof TabFormat, context);
+  }
+
+  private long table(
+      Command.CopyFrom copy,
+      FileFormat format,
+      List<SourceFile> files,
+      CommandContext context,
+      Function<List<Integer>, BatchInserter> inserters) {
+    copy.options().requireOnly(format.options(), "a " + format.name() + " file");
+    BatchInserter inserter = inserters.apply(copy.columns());
+    List<FileColumn> wanted = new ArrayList<>();
+    for (int i = 0; i < copy.columns().size(); i++) {
+      String name = copy.table().columns().get(copy.columns().get(i)).name();
+      wanted.add(new FileColumn(name, inserter.types().get(i)));
+    }
+    ReadableFile file =
+        format.open(
+            files,
+            new FileRequest(
+                List.of(Objects.requireNonNull(copy.file())),
+                copy.format(),
+                copy.options(),
+                wanted));
+    int[] fields = wanted.stream().mapToInt(column -> place(column.name(), file)).toArray();
+    BatchCursor rows = file.read(fields, context.execution(new Object[0], null).zone());
+    return insert(rows, inserter, String.valueOf(copy.file()), (long) file.rows(), context);
+  }
+
+  private static int place(String name, ReadableFile file) {
+    List<FileColumn> columns = file.columns();
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).name().equalsIgnoreCase(name)) {
+        return i;
+      }
+    }
+    throw new DatabaseException(
+        SqlState.BAD_COPY_FILE_FORMAT,
+        "the file has no column \""
+            + name
+            + "\"; it has "
+            + String.join(", ", columns.stream().map(FileColumn::name).toList())
+            + "; name the columns to fill, as in COPY t (a, b) FROM ...");
+  }
+}

@@ -1,0 +1,75 @@
+package io.phenixdb.executor.file.copy;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.phenixdb.executor.file.FileFormat;
+import io.phenixdb.executor.file.FileNames;
+import io.phenixdb.executor.file.ReadableFile;
+import io.phenixdb.executor.file.SourceFile;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileRequest;
+import io.phenixdb.planner.catalog.file.FileTable;
+import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+
+/**
+ * The files of the machine on which the database runs. Thread-safe. What was found out about files
+ * is kept while they stay as they are: planning asks several times for one statement.
+ */
+public final class LocalFiles implements FileTables {
+  private static final int KEPT = 50;
+
+  private final Cache<Key, ReadableFile> known = Caffeine.newBuilder().maximumSize(KEPT).build();
+
+  private record Key(FileRequest request, List<Version> versions) {}
+
+  private record Version(Path path, long sizeBytes, FileTime changed) {}
+
+  @Override
+  public FileTable find(FileRequest request) {
+    if (!request.options().has(FileOption.FILE_NAME)) {
+      return read(request);
+    }
+    boolean named = request.options().flag(FileOption.FILE_NAME, false);
+    ReadableFile files = read(request.without(FileOption.FILE_NAME));
+    return named ? new NamedFiles(files) : files;
+  }
+
+  private ReadableFile read(FileRequest request) {
+    List<SourceFile> files = FileNames.find(request.names());
+    if (files.isEmpty()) {
+      throw new DatabaseException(SqlState.UNDEFINED_FILE, "no file was named");
+    }
+    Key key = new Key(request, files.stream().map(LocalFiles::version).toList());
+    FileFormat format =
+        request.format().isEmpty()
+            ? FileFormats.of(files.getFirst())
+            : FileFormats.named(request.format());
+    request.options().requireOnly(format.options(), "a " + format.name() + " file");
+    ReadableFile found = known.getIfPresent(key);
+    if (found == null) {
+      found = format.open(files, request);
+      known.put(key, found);
+    }
+    return found;
+  }
+
+  /** What changes with a file; 58P01 when there is none. */
+  private static Version version(SourceFile file) {
+    BasicFileAttributes attributes = file.attributes();
+    if (!attributes.isRegularFile()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "'"
+              + file.path()
+              + "' can be read once, and a query looks at a file before it reads it;"
+              + " use COPY");
+    }
+    return new Version(file.path(), attributes.size(), attributes.lastModifiedTime());
+  }
+}

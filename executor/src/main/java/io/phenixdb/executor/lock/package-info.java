@@ -1,9 +1,0 @@
-/**
- * A session's advisory locks, and the view of all locks. The lock manager is in storage.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.lock;
-
-import org.jspecify.annotations.NullMarked;

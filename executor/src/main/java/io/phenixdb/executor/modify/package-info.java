@@ -1,9 +1,0 @@
-/**
- * INSERT, UPDATE, DELETE and MERGE. Uses {@code operator} and storage's transactions.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.modify;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.phenixdb.executor.monitor.cost;
+
+import io.phenixdb.executor.monitor.workload.StatementStatistics;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.report.RemoteUsage;
+import io.phenixdb.storage.engine.report.TierUsage;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Attributes storage to the schemas and owners of tables, and CPU time and requests to the schemas
+ * and roles that statements ran with. Thread-safe.
+ */
+public record Accounting(StorageEngine engine, StatementStatistics statements, Clock clock) {
+  private static final double NANOS_PER_HOUR = 3.6e12;
+  private static final double MILLIS_PER_HOUR = 3.6e6;
+
+  /** The usage of each account, with the committed tables. */
+  public Map<Account, Usage> usage() {
+    Catalog catalog = engine.catalog();
+    Map<Account, Usage> all = new LinkedHashMap<>();
+    for (TableDefinition table : catalog.tables().values()) {
+      String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()));
+      Usage usage = rows(table.id()).plus(indexes(table, catalog));
+      if (table.versioning() instanceof SystemVersioning versioning) {
+        usage = usage.plus(rows(versioning.historyTableId()));
+      }
+      all.merge(account(table.name().schema(), owner), usage, Usage::plus);
+    }
+    double hours = Math.max(1, clock.millis() - statements.resetMillis()) / MILLIS_PER_HOUR;
+    statements
+        .snapshot()
+        .forEach((statement, totals) ->
+            all.merge(
+                account(statement.schema(), statement.role()),
+                new Usage(
+                    0, 0, 0, totals.requests() / hours, totals.cpuNanos() / NANOS_PER_HOUR / hours),
+                Usage::plus));
+    return all;
+  }
+
+  /** The temporary tables of all sessions are charged to one schema. */
+  private static Account account(String schema, String role) {
+    return new Account(
+        schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX) ? "pg_temp" : schema,
+        role.equals(AccessControl.NO_USER) ? AccessCheck.FOUNDER : role);
+  }
+
+  private Usage rows(long tableId) {
+    long stored = 0;
+    long remote = 0;
+    for (TierUsage usage : engine.tierUsage(tableId)) {
+      stored += usage.bytes();
+      if (engine.remoteUsage(tableId, usage.place()) instanceof RemoteUsage uploaded) {
+        remote += uploaded.storedBytes();
+      }
+    }
+    long local = Math.max(0, stored - remote);
+    return engine.directory() == null
+        ? new Usage(local, 0, remote, 0, 0)
+        : new Usage(0, local, remote, 0, 0);
+  }
+
+  private Usage indexes(TableDefinition table, Catalog catalog) {
+    long bytes =
+        Stream.concat(
+                catalog.vectorIndexesOf(table.id()).stream().map(VectorIndexDefinition::id),
+                catalog.textIndexesOf(table.id()).stream().map(TextIndexDefinition::id))
+            .mapToLong(this::memoryBytes)
+            .sum();
+    return new Usage(bytes, 0, 0, 0, 0);
+  }
+
+  private long memoryBytes(long indexId) {
+    try {
+      return engine.derivedIndex(indexId).memoryBytes();
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.UNDEFINED_OBJECT) {
+        throw e;
+      }
+      return 0; // Dropped meanwhile.
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.phenixdb.executor.monitor.cost;
+
+import java.util.Collection;
+
+/**
+ * What is stored now, and what statements have used on average since their statistics were reset.
+ *
+ * @param cores CPU time per elapsed time
+ */
+public record Usage(
+    long memoryBytes, long diskBytes, long objectBytes, double requestsPerHour, double cores) {
+
+  /** Nothing. */
+  public static final Usage NONE = new Usage(0, 0, 0, 0, 0);
+
+  /** The sum of some usages. */
+  public static Usage sum(Collection<Usage> all) {
+    return all.stream().reduce(NONE, Usage::plus);
+  }
+
+  Usage plus(Usage other) {
+    return new Usage(
+        memoryBytes + other.memoryBytes,
+        diskBytes + other.diskBytes,
+        objectBytes + other.objectBytes,
+        requestsPerHour + other.requestsPerHour,
+        cores + other.cores);
+  }
+
+  /** The bytes in all places. */
+  public long bytes() {
+    return memoryBytes + diskBytes + objectBytes;
+  }
+}

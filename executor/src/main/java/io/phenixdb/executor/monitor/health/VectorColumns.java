@@ -1,0 +1,73 @@
+package io.phenixdb.executor.monitor.health;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and examines the vector columns of a database. Its reads are not counted. Thread-safe. */
+public final class VectorColumns {
+  private final StorageEngine engine;
+
+  /** A vector column, with one of its indexes or null. */
+  record Found(TableDefinition table, int column, @Nullable VectorIndexDefinition index) {}
+
+  /** Examines the columns of an engine. */
+  public VectorColumns(StorageEngine engine) {
+    this.engine = engine;
+  }
+
+  /**
+   * The health of each column that has enough committed vectors.
+   *
+   * @param check throws when the caller is cancelled
+   */
+  public List<VectorHealth> examineAll(Runnable check) {
+    List<VectorHealth> all = new ArrayList<>();
+    try (Transaction transaction = engine.beginUnrecorded()) {
+      for (Found found : find(transaction.catalog())) {
+        check.run();
+        if (sample(transaction, found) instanceof VectorColumnSample sample) {
+          all.add(VectorHealth.of(transaction, found, sample, check));
+        }
+      }
+    }
+    return all;
+  }
+
+  static List<Found> find(Catalog catalog) {
+    List<Found> all = new ArrayList<>();
+    for (TableDefinition table : catalog.tables().values()) {
+      for (int column = 0; column < table.columns().size() && !table.isForeign(); column++) {
+        if (table.columns().get(column).type().kind() == TypeKind.VECTOR) {
+          all.add(new Found(table, column, indexOf(table, column, catalog)));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static @Nullable VectorIndexDefinition indexOf(
+      TableDefinition table, int column, Catalog catalog) {
+    return catalog.vectorIndexesOf(table.id()).stream()
+        .filter(index -> index.column() == column)
+        .findFirst()
+        .orElse(null);
+  }
+
+  @Nullable VectorColumnSample sample(Transaction transaction, Found found) {
+    long added = found.index() == null ? 0 : addedSinceTraining(found.index());
+    return VectorColumnSample.of(transaction.read(found.table()), found.column(), added);
+  }
+
+  long addedSinceTraining(VectorIndexDefinition index) {
+    return engine.storageOf(index.tableId()).stream()
+        .mapToLong(storage -> storage.addedSinceTraining(index.id()))
+        .sum();
+  }
+}

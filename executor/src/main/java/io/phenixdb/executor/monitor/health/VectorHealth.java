@@ -1,0 +1,133 @@
+package io.phenixdb.executor.monitor.health;
+
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.VectorReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a vector column, from samples of its HOT and WARM rows.
+ *
+ * @param index of the column, or null
+ * @param sinceTraining whether the new rows are those that came after the index was trained, rather
+ *     than the newest fifth
+ * @param drift how well the new rows can be told from the rest, 0 to 1
+ * @param recall of the index for queries like the new rows; null without an index
+ * @param nearDuplicates the share of rows with a near-duplicate
+ * @param mixture why the column seems to mix two models, or null
+ */
+public record VectorHealth(
+    TableDefinition table,
+    int column,
+    @Nullable VectorIndexDefinition index,
+    boolean sinceTraining,
+    double drift,
+    @Nullable Double recall,
+    double nearDuplicates,
+    @Nullable String mixture) {
+
+  /** About three standard errors of the smallest samples. */
+  private static final double DRIFTED = 0.3;
+
+  private static final double DISJOINT = 0.99;
+  private static final int NEIGHBOURS = 10;
+  private static final double RECALL_TOLERANCE = 0.05;
+
+  /** Each query costs an exact search, so more are asked only if these miss the target. */
+  private static final int FIRST_QUERIES = 16;
+
+  private static final int CONFIRMING_QUERIES = 64;
+
+  /**
+   * Examines a sample.
+   *
+   * @param check throws when the caller is cancelled
+   */
+  static VectorHealth of(
+      Transaction transaction,
+      VectorColumns.Found found,
+      VectorColumnSample sample,
+      Runnable check) {
+    double drift = VectorSamples.drift(sample.older(), sample.newer());
+    NearDuplicates duplicates =
+        new NearDuplicates(transaction.read(found.table()), found.column(), check);
+    VectorIndexDefinition index = found.index();
+    return new VectorHealth(
+        found.table(),
+        found.column(),
+        index,
+        sample.sinceTraining(),
+        drift,
+        index == null ? null : recall(transaction, index, sample.newer(), check),
+        index == null
+            ? duplicates.share(sample.all())
+            : duplicates.share(sample.all(), transaction.read(index)),
+        mixture(drift, sample));
+  }
+
+  /**
+   * The recall of an index. The queries are its own vectors, at least {@value #CONFIRMING_QUERIES}.
+   */
+  static double recall(
+      Transaction transaction, VectorIndexDefinition index, List<float[]> queries, Runnable check) {
+    VectorReader search = transaction.read(index);
+    double first = meanRecall(search, queries.subList(0, FIRST_QUERIES), check);
+    return first >= index.targetAccuracyPercent() / 100.0
+        ? first
+        : meanRecall(search, queries.subList(0, CONFIRMING_QUERIES), check);
+  }
+
+  private static double meanRecall(VectorReader search, List<float[]> queries, Runnable check) {
+    double hits = 0;
+    for (float[] query : queries) {
+      check.run();
+      // A query finds itself, which does not count.
+      hits += Math.max(0, Math.round(search.recall(query, NEIGHBOURS + 1) * (NEIGHBOURS + 1)) - 1);
+    }
+    return hits / NEIGHBOURS / queries.size();
+  }
+
+  static boolean isLow(double recall, VectorIndexDefinition index) {
+    return recall < index.targetAccuracyPercent() / 100.0 - RECALL_TOLERANCE;
+  }
+
+  private static @Nullable String mixture(double drift, VectorColumnSample sample) {
+    List<float[]> both = Stream.concat(sample.older().stream(), sample.newer().stream()).toList();
+    if (VectorSamples.hasTwoScales(both)) {
+      return "the norms of its vectors form two groups";
+    }
+    if (VectorSamples.hasTwoCones(both)) {
+      return "its vectors form two groups that are orthogonal to each other";
+    }
+    return drift >= DISJOINT ? "new vectors are nowhere near the older ones" : null;
+  }
+
+  /** Whether new vectors are distributed differently from older ones. */
+  public boolean drifted() {
+    return drift >= DRIFTED;
+  }
+
+  /** Whether the index misses its target for the new vectors. */
+  public boolean hasLowRecall() {
+    return index != null && recall != null && isLow(recall, index);
+  }
+
+  /** What is wrong, or null. */
+  public @Nullable String warning() {
+    List<String> warnings = new ArrayList<>();
+    if (mixture != null) {
+      warnings.add("the column seems to mix two models: " + mixture);
+    } else if (drifted()) {
+      warnings.add("new vectors are distributed differently from older ones");
+    }
+    if (index != null && hasLowRecall()) {
+      warnings.add("recall is below its target: REINDEX INDEX " + ObjectText.name(index.name()));
+    }
+    return warnings.isEmpty() ? null : String.join("; ", warnings);
+  }
+}

@@ -1,0 +1,166 @@
+package io.phenixdb.executor.monitor.tuning;
+
+import io.phenixdb.executor.monitor.workload.Counters;
+import io.phenixdb.executor.monitor.workload.StatementStatistics;
+import io.phenixdb.executor.monitor.workload.TrackedStatement;
+import io.phenixdb.planner.advisor.ExistingIndex;
+import io.phenixdb.planner.advisor.IndexCandidate;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and ends the trials of the tuner. Not thread-safe. */
+final class IndexTrials {
+  private static final Duration RETRY_AFTER = Duration.ofDays(1);
+  private static final int MIN_CALLS = 3;
+
+  private final StatementStatistics statistics;
+  private final HypotheticalPlans plans;
+  private final ManagedIndexes indexes;
+  private final IndexDecisions decisions;
+  private final Clock clock;
+  private final Examinations examinations = new Examinations();
+
+  /** By the ids of their indexes. */
+  private final Map<Long, IndexTrial> trials = new HashMap<>();
+
+  private final Map<String, Long> rejectedMillis = new HashMap<>();
+  private Map<TrackedStatement, Counters> lastSelection = Map.of();
+
+  IndexTrials(
+      StatementStatistics statistics,
+      HypotheticalPlans plans,
+      ManagedIndexes indexes,
+      IndexDecisions decisions,
+      Clock clock) {
+    this.statistics = statistics;
+    this.plans = plans;
+    this.indexes = indexes;
+    this.decisions = decisions;
+    this.clock = clock;
+  }
+
+  /** Forgets the trials of all other indexes. */
+  void retain(Set<Long> indexIds) {
+    trials.keySet().retainAll(indexIds);
+  }
+
+  /**
+   * Keeps or drops an index on trial once its effect is known.
+   *
+   * @return the executions without the index if it was kept; else null
+   */
+  @Nullable List<Activity> judge(
+      ManagedIndexes.Marked marked, Map<TrackedStatement, Counters> now) {
+    ExistingIndex index = marked.index();
+    IndexTrial trial = trials.get(index.id());
+    if (trial == null) {
+      indexes.drop(marked);
+      decisions.note(index.dropSql(), "dropped", "its trial was interrupted");
+      return null;
+    }
+    IndexEffect effect = trial.judge(reading(index, now));
+    if (effect == null) {
+      return null;
+    }
+    if (effect.helps()) {
+      indexes.keep(marked);
+    } else {
+      indexes.drop(marked);
+      reject(trial.proposal());
+    }
+    trials.remove(index.id());
+    decisions.noteVerdict(trial.proposal().sql(), effect);
+    return effect.helps() ? trial.before() : null;
+  }
+
+  private IndexTrial.Reading reading(ExistingIndex index, Map<TrackedStatement, Counters> now) {
+    return new IndexTrial.Reading(now, indexes.upkeepNanos(index), clock.millis());
+  }
+
+  /**
+   * Builds the best indexes for the statements that ran since the last call. A table has one trial
+   * at a time, so that a change in its writes has one cause.
+   */
+  void start(Catalog catalog) {
+    long nowMillis = clock.millis();
+    Map<TrackedStatement, Counters> now = statistics.snapshotWithNested();
+    List<Activity> recent = Activity.between(lastSelection, now);
+    lastSelection = now;
+    rejectedMillis.values().removeIf(at -> nowMillis - at > RETRY_AFTER.toMillis());
+    Set<Long> occupied = new HashSet<>();
+    trials.values().stream()
+        .filter(trial -> trial.occupiesTable(nowMillis))
+        .forEach(trial -> occupied.add(trial.proposal().index().table().id()));
+    List<Activity> targets = dueTargets(recent, occupied, nowMillis);
+    List<IndexSelection.Proposal> proposals =
+        new IndexSelection(plans, catalog, ManagedIndexes.SUFFIX, () -> {})
+            .select(
+                targets,
+                recent,
+                index -> index.isSafe() && !rejectedMillis.containsKey(key(index)));
+    Map<TrackedStatement, Activity> before = proposals.isEmpty() ? Map.of() : before(now, recent);
+    for (IndexSelection.Proposal proposal : proposals) {
+      if (occupied.add(proposal.index().table().id())) {
+        decisions.attempt(proposal.sql(), () -> start(proposal, before));
+      } else {
+        examinations.forget(proposal.target().statement());
+      }
+    }
+  }
+
+  private List<Activity> dueTargets(List<Activity> recent, Set<Long> occupied, long nowMillis) {
+    List<Activity> targets =
+        IndexSelection.targets(recent)
+            .filter(activity -> activity.statement().totals().calls() >= MIN_CALLS)
+            .filter(activity -> Collections.disjoint(occupied, activity.footprint().read()))
+            .filter(activity -> examinations.isDue(activity, nowMillis))
+            .limit(IndexSelection.MAX_STATEMENTS)
+            .toList();
+    targets.forEach(activity -> examinations.note(activity, nowMillis));
+    return targets;
+  }
+
+  /** The recent executions of each statement, or all of them if there are too few. */
+  private static Map<TrackedStatement, Activity> before(
+      Map<TrackedStatement, Counters> now, List<Activity> recent) {
+    Map<TrackedStatement, Activity> before = new HashMap<>();
+    Activity.between(Map.of(), now).forEach(all -> before.put(all.statement(), all));
+    recent.stream()
+        .filter(activity -> activity.calls() >= MIN_CALLS)
+        .forEach(activity -> before.put(activity.statement(), activity));
+    return before;
+  }
+
+  private void start(IndexSelection.Proposal proposal, Map<TrackedStatement, Activity> before) {
+    try {
+      if (indexes.create(proposal) instanceof ExistingIndex index) {
+        IndexTrial.Reading start = reading(index, statistics.snapshotWithNested());
+        trials.put(index.id(), new IndexTrial(index, proposal, before, start));
+        decisions.note(proposal.sql(), "trying", proposal.reason());
+      }
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.SERIALIZATION_FAILURE && e.state() != SqlState.LOCK_NOT_AVAILABLE) {
+        reject(proposal);
+      }
+      throw e;
+    }
+  }
+
+  private void reject(IndexSelection.Proposal proposal) {
+    rejectedMillis.put(key(proposal.index()), clock.millis());
+  }
+
+  private static String key(IndexCandidate index) {
+    return index.table().id() + " " + index.definition();
+  }
+}

@@ -1,0 +1,21 @@
+package io.phenixdb.executor.monitor.workload;
+
+import io.phenixdb.planner.cache.parameter.ParameterCasts;
+import io.phenixdb.storage.catalog.Dialect;
+import java.util.List;
+
+/**
+ * What a plan was made with, besides its text.
+ *
+ * @param role the current role
+ * @param privilegesOf the user whose privileges that role has
+ * @param laterSchemas the search path after {@code schema}
+ */
+public record StatementOrigin(
+    String role,
+    String privilegesOf,
+    String schema,
+    List<String> laterSchemas,
+    Dialect dialect,
+    ParameterCasts casts,
+    long catalogVersion) {}

@@ -1,0 +1,128 @@
+package io.phenixdb.executor.operator.aggregate;
+
+import io.phenixdb.executor.function.numeric.Exponentials;
+import io.phenixdb.executor.function.numeric.NumericArithmetic;
+import io.phenixdb.executor.value.codec.NumericCodec;
+import io.phenixdb.planner.plan.physical.AggregateFunction;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Arrays;
+
+/** SUM, AVG, variance and standard deviation with a result of type NUMERIC, from exact sums. */
+final class NumericAccumulator implements AverageMerger.Averaging {
+  private static final int BYTES_PER_GROUP = 128;
+
+  private final AggregateFunction function;
+  private final int argument;
+  private final DataType type;
+  private final boolean needsSquares;
+  private long[] counts = new long[16];
+  private Number[] sums = {};
+  private Number[] squares = {};
+
+  NumericAccumulator(AggregateFunction function, int argument, DataType type) {
+    this.function = function;
+    this.argument = argument;
+    this.type = type;
+    this.needsSquares = function != AggregateFunction.SUM && function != AggregateFunction.AVG;
+  }
+
+  /** Whether it computes a function. */
+  static boolean computes(AggregateFunction function) {
+    return switch (function) {
+      case SUM, AVG, VAR_POP, VAR_SAMP, STDDEV_POP, STDDEV_SAMP -> true;
+      default -> false;
+    };
+  }
+
+  @Override
+  public void ensure(int groups) {
+    counts = Growth.to(counts, groups);
+    int known = sums.length;
+    if (known < counts.length) {
+      sums = Arrays.copyOf(sums, counts.length);
+      squares = Arrays.copyOf(squares, counts.length);
+      Arrays.fill(sums, known, sums.length, BigDecimal.ZERO);
+      Arrays.fill(squares, known, squares.length, BigDecimal.ZERO);
+    }
+  }
+
+  @Override
+  public void add(Batch input, int[] groups) {
+    ColumnVector column = input.column(argument);
+    for (int row = 0; row < input.size(); row++) {
+      if (!column.isNull(row)) {
+        Number value = NumericCodec.get(column, row);
+        add(groups[row], 1, value, needsSquares ? NumericArithmetic.multiply(value, value) : value);
+      }
+    }
+  }
+
+  private void add(int group, long count, Number sum, Number sumOfSquares) {
+    counts[group] += count;
+    sums[group] = NumericArithmetic.add(sums[group], sum);
+    if (needsSquares) {
+      squares[group] = NumericArithmetic.add(squares[group], sumOfSquares);
+    }
+  }
+
+  @Override
+  public void addCount(int group, long more) {
+    counts[group] += more;
+  }
+
+  @Override
+  public void merge(Accumulator other, int[] sources, int[] groups, int count) {
+    NumericAccumulator from = (NumericAccumulator) other;
+    for (int i = 0; i < count; i++) {
+      add(groups[i], from.counts[sources[i]], from.sums[sources[i]], from.squares[sources[i]]);
+    }
+  }
+
+  @Override
+  public ColumnVector finish(int groups) {
+    boolean sample =
+        function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
+    ColumnBuilder out = new ColumnBuilder(type);
+    for (int group = 0; group < groups; group++) {
+      if (counts[group] <= (sample ? 1 : 0)) {
+        out.appendNull();
+      } else {
+        NumericCodec.append(
+            out,
+            switch (function) {
+              case SUM -> sums[group];
+              case AVG -> NumericArithmetic.divide(sums[group], BigDecimal.valueOf(counts[group]));
+              default -> spread(group, sample);
+            });
+      }
+    }
+    return out.build();
+  }
+
+  private Number spread(int group, boolean sample) {
+    if (!(sums[group] instanceof BigDecimal sum && squares[group] instanceof BigDecimal square)) {
+      return Double.NaN;
+    }
+    BigDecimal count = BigDecimal.valueOf(counts[group]);
+    BigDecimal dividend = count.multiply(square).subtract(sum.multiply(sum));
+    if (dividend.signum() <= 0) {
+      return BigDecimal.ZERO;
+    }
+    BigDecimal divisor = count.multiply(sample ? count.subtract(BigDecimal.ONE) : count);
+    int scale = NumericArithmetic.quotientScale(dividend, divisor);
+    BigDecimal variance = dividend.divide(divisor, scale, RoundingMode.HALF_UP);
+    return function == AggregateFunction.VAR_POP || function == AggregateFunction.VAR_SAMP
+        ? variance
+        : Exponentials.sqrt(variance, scale);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return (long) counts.length * BYTES_PER_GROUP;
+  }
+}

@@ -1,0 +1,342 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.LimitOperator;
+import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.hash.KeyIndex;
+import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.DuplicateAction;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * One run of INSERT ... ON CONFLICT. A proposed row conflicts with a row that the transaction sees
+ * (its own included) or with an earlier row of the same statement.
+ */
+final class ConflictRun {
+  private final ConflictRule rule;
+  private final RowEvaluators evaluators;
+  private final ExecutionContext context;
+  private final RowEvaluators.Output output;
+  private final TableDefinition table;
+
+  private final RowWriter writer;
+  private final RowIdTracker written;
+
+  ConflictRun(
+      ConflictRule rule,
+      RowEvaluators evaluators,
+      ExecutionContext context,
+      RowEvaluators.Output output,
+      RowWriter writer) {
+    this.rule = rule;
+    this.evaluators = evaluators;
+    this.context = context;
+    this.output = output;
+    this.table = evaluators.table();
+
+    this.writer = writer;
+    this.written = writer.touched(table);
+  }
+
+  /** Inserts, updates or skips each row; returns how many were inserted or updated. */
+  long add(Batch rows) {
+    evaluators.checkPolicies(rows, Rule.INSERT_POLICY, context);
+    try {
+      lockKeys(rows);
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.SERIALIZATION_FAILURE
+          || !context.transaction().isolation().hasStatementSnapshots()
+          || !(writer instanceof DirectWriter)) {
+        throw failure;
+      }
+      return writeAtNewestSnapshot(rows, failure);
+    }
+    return write(rows);
+  }
+
+  /**
+   * Resolves conflicts with rows that were committed after the statement began. Running the
+   * statement again would repeat its defaults and BEFORE triggers.
+   */
+  private long writeAtNewestSnapshot(Batch rows, DatabaseException stale) {
+    Transaction transaction = context.transaction();
+    long definitions = transaction.committedCatalog().version();
+    transaction.saveSnapshot();
+    try {
+      transaction.startStatement();
+      if (transaction.committedCatalog().version() != definitions) {
+        throw stale;
+      }
+      lockKeys(rows);
+      return write(rows);
+    } finally {
+      transaction.restoreSnapshot();
+    }
+  }
+
+  private TableReader reader() {
+    return context.transaction().read(table);
+  }
+
+  private void lockKeys(Batch rows) {
+    DuplicateAction action = rule.update() == null ? DuplicateAction.SKIP : DuplicateAction.UPDATE;
+    for (int key = 0; key < table.keyCount(); key++) {
+      if (rule.key() < 0 || rule.key() == key) {
+        context.transaction().lockKeys(table, key, keyColumns(key, rows), action);
+      }
+    }
+  }
+
+  private long write(Batch rows) {
+    return rule.update() == null ? insertNew(rows) : upsert(rows, rule.update());
+  }
+
+  private long insertNew(Batch rows) {
+    boolean[] conflicting = new boolean[rows.size()];
+    for (int key = 0; key < table.keys().size(); key++) {
+      if (rule.key() < 0 || rule.key() == key) {
+        long[] existing = lookup(key, rows);
+        boolean[] repeated = repeated(key, rows, conflicting);
+        for (int i = 0; i < conflicting.length; i++) {
+          conflicting[i] |= existing[i] != TableReader.NO_ROW || repeated[i];
+        }
+      }
+    }
+    int[] positions = new int[rows.size()];
+    int count = 0;
+    for (int i = 0; i < conflicting.length; i++) {
+      if (!conflicting[i]) {
+        positions[count++] = i;
+      }
+    }
+    Batch fresh = count == rows.size() ? rows : rows.select(positions, count);
+    if (count > 0) {
+      evaluators.check(fresh, Rule.INSERT_POLICY, context);
+      insert(fresh);
+      output.add(output.inserted(fresh));
+    }
+    return count;
+  }
+
+  /**
+   * Inserts rows whose keys were not there.
+   *
+   * @throws DatabaseException 40001 when another transaction has brought one of them since: the
+   *     statement will find that row when it runs again; 23505 for a key that it does not look at
+   */
+  private long[] insert(Batch fresh) {
+    return writer.insert(
+        table,
+        fresh,
+        failure ->
+            failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)
+                ? failure
+                : new DatabaseException(
+                    SqlState.SERIALIZATION_FAILURE,
+                    failure.getMessage()
+                        + ", since another transaction has just inserted it; run it again",
+                    failure));
+  }
+
+  private boolean seesDuplicate(Batch rows) {
+    for (int key = 0; key < table.keys().size(); key++) {
+      for (boolean twin : repeated(key, rows, new boolean[rows.size()])) {
+        if (twin) {
+          return true;
+        }
+      }
+      for (long rowId : lookup(key, rows)) {
+        if (rowId != TableReader.NO_ROW) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private Batch keyColumns(int key, Batch rows) {
+    KeyDefinition definition = table.keys().get(key);
+    return rows.project(definition.columns().stream().mapToInt(Integer::intValue).toArray());
+  }
+
+  private long[] lookup(int key, Batch rows) {
+    long[] rowIds = new long[rows.size()];
+    Arrays.fill(rowIds, TableReader.NO_ROW);
+    reader().lookup(key, keyColumns(key, rows), rowIds);
+    return rowIds;
+  }
+
+  /** Marks rows whose key an earlier row of the batch, that itself does not conflict, has. */
+  private boolean[] repeated(int key, Batch rows, boolean[] conflicting) {
+    Batch keys = keyColumns(key, rows);
+    List<DataType> types = new ArrayList<>();
+    ColumnVector[] columns = new ColumnVector[keys.width()];
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = keys.column(i);
+      types.add(columns[i].type());
+    }
+    KeyIndex index = KeyIndex.of(types, types.stream().map(type -> false).toList());
+    int[] ids = new int[rows.size()];
+    index.assign(columns, rows.size(), ids, true);
+    boolean[] taken = new boolean[index.size()];
+    boolean[] repeated = new boolean[rows.size()];
+    for (int i = 0; i < ids.length; i++) {
+      if (ids[i] >= 0) {
+        repeated[i] = taken[ids[i]];
+        taken[ids[i]] |= !conflicting[i];
+      }
+    }
+    return repeated;
+  }
+
+  private long upsert(Batch rows, List<Evaluator> update) {
+    if (rule.key() < 0) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "ON CONFLICT DO UPDATE needs a conflict target: name the key's columns");
+    }
+    int size = rows.size();
+    long[] existing = lookup(rule.key(), rows);
+    if (size > 1 && !fitInBatch(existing)) {
+      return upsert(LimitOperator.range(rows, 0, size / 2), update)
+          + upsert(LimitOperator.range(rows, size / 2, size - size / 2), update);
+    }
+    boolean[] repeated = repeated(rule.key(), rows, new boolean[size]);
+    int[] inserts = new int[size];
+    int[] updates = new int[size];
+    int insertCount = 0;
+    int updateCount = 0;
+    for (int i = 0; i < size; i++) {
+      if (repeated[i] || (existing[i] != TableReader.NO_ROW && written.contains(existing[i]))) {
+        throw new DatabaseException(
+            SqlState.CARDINALITY_VIOLATION,
+            "ON CONFLICT DO UPDATE would change a row of "
+                + table.name()
+                + " a second time; the statement proposes the same key twice");
+      }
+      if (existing[i] == TableReader.NO_ROW) {
+        inserts[insertCount++] = i;
+      } else {
+        updates[updateCount++] = i;
+      }
+    }
+    Batch changed = update(rows, existing, updates, updateCount, update);
+    Batch fresh = insertCount == size ? rows : rows.select(inserts, insertCount);
+    if (insertCount > 0) {
+      evaluators.check(fresh, Rule.INSERT_POLICY, context);
+      long[] ids = insert(fresh);
+      written.addAll(ids, ids.length);
+    }
+    returnInOrder(output.inserted(fresh), inserts, insertCount, changed, updates);
+    return insertCount + (long) changed.size();
+  }
+
+  private boolean fitInBatch(long[] existing) {
+    long[] rowIds = Arrays.stream(existing).filter(id -> id != TableReader.NO_ROW).toArray();
+    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
+    return reader().batchRows(rowIds, rowIds.length, ordinals, new ScanStatistics())
+        == rowIds.length;
+  }
+
+  /**
+   * Updates existing rows and returns them for RETURNING; {@code positions} is cut to those that
+   * WHERE let through.
+   */
+  private Batch update(
+      Batch rows, long[] existing, int[] positions, int count, List<Evaluator> update) {
+    int width = table.columns().size();
+    long[] rowIds = new long[count];
+    for (int i = 0; i < count; i++) {
+      rowIds[i] = existing[positions[i]];
+    }
+    int[] ordinals = new int[width];
+    for (int i = 0; i < width; i++) {
+      ordinals[i] = i;
+    }
+    if (count == 0) {
+      return output.updated(rows.select(new int[0], 0), rowIds);
+    }
+    Batch old = reader().fetch(rowIds, count, ordinals, new ScanStatistics());
+    if (rule.reachable() != null) {
+      evaluators.require(rule.reachable(), old, context);
+    }
+    Batch proposed = rows.select(Arrays.copyOf(positions, count), count);
+    ColumnVector[] columns = new ColumnVector[width * 2];
+    for (int i = 0; i < width; i++) {
+      columns[i] = old.column(i);
+      columns[width + i] = proposed.column(i);
+    }
+    Batch both = Batch.of(count, columns);
+    if (rule.where() != null) {
+      int[] chosen = new int[count];
+      int kept = Selection.positions(rule.where().evaluate(both, context), chosen);
+      for (int i = 0; i < kept; i++) {
+        rowIds[i] = rowIds[chosen[i]];
+        positions[i] = positions[chosen[i]];
+      }
+      both = both.select(chosen, kept);
+      rowIds = Arrays.copyOf(rowIds, kept);
+    }
+    Triggers.Passed passed =
+        writer
+            .triggers()
+            .update(
+                new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()),
+                rowIds,
+                ProjectOperator.project(both, update, context));
+    rowIds = passed.of(rowIds);
+    if (passed.positions() instanceof int[] left) {
+      for (int i = 0; i < left.length; i++) {
+        positions[i] = positions[left[i]];
+      }
+    }
+    Batch changed = passed.rows();
+    Batch returned = output.updated(changed, rowIds);
+    if (changed.size() > 0) {
+      evaluators.check(changed, Rule.UPDATE_POLICY, context);
+      long[] ids = writer.update(table, rowIds, changed, null);
+      written.addAll(ids, changed.size());
+    }
+    return returned;
+  }
+
+  /** Gives the rows to RETURNING in the order in which they were proposed. */
+  private void returnInOrder(
+      Batch fresh, int[] inserts, int insertCount, Batch changed, int[] updates) {
+    int total = insertCount + changed.size();
+    if (evaluators.returning().isEmpty() || total == 0) {
+      return;
+    }
+    List<DataType> types =
+        IntStream.range(0, fresh.width()).mapToObj(i -> fresh.column(i).type()).toList();
+    Batch all = Columns.concat(List.of(fresh, changed), types);
+    int[] order = new int[total];
+    int nextInsert = 0;
+    int nextUpdate = 0;
+    for (int i = 0; i < total; i++) {
+      boolean insert =
+          nextUpdate == changed.size()
+              || (nextInsert < insertCount && inserts[nextInsert] < updates[nextUpdate]);
+      order[i] = insert ? nextInsert++ : insertCount + nextUpdate++;
+    }
+    output.add(all.select(order, total));
+  }
+}

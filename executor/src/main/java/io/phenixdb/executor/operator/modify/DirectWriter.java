@@ -1,0 +1,35 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.Transaction;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/** Writes into the transaction at once: for a statement that changes one table. */
+record DirectWriter(Transaction transaction, Triggers triggers) implements RowWriter {
+  @Override
+  public long[] insert(TableDefinition table, Batch rows) {
+    long[] rowIds = transaction.insert(table, rows);
+    triggers.inserted(table, rows);
+    return rowIds;
+  }
+
+  @Override
+  public long[] update(TableDefinition table, long[] rowIds, Batch rows, @Nullable BitSet changed) {
+    return changed == null
+        ? transaction.update(table, rowIds, rows)
+        : transaction.update(table, rowIds, rows, changed);
+  }
+
+  @Override
+  public void delete(TableDefinition table, long[] rowIds) {
+    transaction.delete(table, rowIds, rowIds.length);
+  }
+
+  @Override
+  public RowIdTracker touched(TableDefinition table) {
+    return new RowIdTracker();
+  }
+}

@@ -1,0 +1,51 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+
+/**
+ * INSERT, UPDATE or DELETE of a view: its INSTEAD OF triggers run for each row and make the change.
+ */
+public final class InsteadOfModification extends Modification {
+  private final Triggers.Change change;
+
+  /** A change whose input is as {@link ModifyPlan.OfTable#isOfView} describes it. */
+  public InsteadOfModification(ModifyPlan.OfTable plan, Operator input, RowEvaluators evaluators) {
+    super(plan, input, evaluators, false);
+    this.change = changes(plan).getFirst();
+  }
+
+  @Override
+  Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
+    return new Run() {
+      private long count;
+
+      @Override
+      public void add(Batch batch) {
+        int width = change.table().columns().size();
+        Batch old =
+            change.event() == TriggerDefinition.Event.INSERT
+                ? null
+                : columns(batch, batch.width() - width, width);
+        Batch rows =
+            change.event() == TriggerDefinition.Event.DELETE
+                ? null
+                : columns(batch, old == null ? 0 : 1, width);
+        Batch done = writer.triggers().instead(change, old, rows);
+        if (done.size() > 0) {
+          output.add(done);
+          count += done.size();
+        }
+      }
+
+      @Override
+      public long updateCount() {
+        return count;
+      }
+    };
+  }
+}

@@ -1,0 +1,142 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowCount;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SELECT ... FOR UPDATE and its kin: locks rows, and writes nothing. Reads no further than it
+ * locks.
+ */
+public final class LockModification extends Modification {
+
+  private final ModifyPlan.Lock plan;
+  private final List<TableDefinition> tables;
+  private final @Nullable Evaluator limit;
+  private final @Nullable Evaluator offset;
+
+  /** A lock over the input that its plan describes. */
+  public LockModification(
+      ModifyPlan.Lock plan,
+      Operator input,
+      RowEvaluators evaluators,
+      @Nullable Evaluator limit,
+      @Nullable Evaluator offset) {
+    super(plan, input, evaluators, true);
+    this.plan = plan;
+    this.tables = plan.joined().isEmpty() ? List.of(plan.table()) : plan.joined();
+    this.limit = limit;
+    this.offset = offset;
+  }
+
+  @Override
+  Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
+    return new LockRun(context, output);
+  }
+
+  private final class LockRun implements Run {
+    private final ExecutionContext context;
+    private final RowEvaluators.Output output;
+
+    private final List<Batch> locked = new ArrayList<>();
+    private long left;
+    private long skipped;
+    private long count;
+
+    /** The table of a row that has changed since the snapshot. */
+    private @Nullable TableDefinition changed;
+
+    LockRun(ExecutionContext context, RowEvaluators.Output output) {
+      this.context = context;
+      this.output = output;
+
+      this.left = RowCount.limit(limit, context, Long.MAX_VALUE);
+      this.skipped = RowCount.offset(offset, context);
+    }
+
+    @Override
+    public boolean isDone() {
+      return left == 0;
+    }
+
+    @Override
+    public void add(Batch batch) {
+      int[] positions = new int[batch.size()];
+      int taken = 0;
+      for (int i = 0; i < batch.size() && left > 0; i++) {
+        if (!claim(batch, i)) {
+          continue;
+        }
+        if (skipped > 0) {
+          skipped--;
+          continue;
+        }
+        positions[taken++] = i;
+        left--;
+      }
+      if (taken > 0) {
+        locked.add(batch.select(positions, taken));
+        count += taken;
+      }
+    }
+
+    private LongColumn rowIdsOf(Batch batch, int table) {
+      return (LongColumn)
+          batch.column(plan.joined().isEmpty() ? 0 : batch.width() - tables.size() + table);
+    }
+
+    /** Locks a row of the input in each table; false when it is to be skipped. */
+    private boolean claim(Batch batch, int row) {
+      boolean wait = plan.locked() == ModifyPlan.Locked.WAIT;
+      for (int i = 0; i < tables.size(); i++) {
+        LongColumn rowIds = rowIdsOf(batch, i);
+        if (rowIds.isNull(row)
+            || context.transaction().lockRow(tables.get(i), rowIds.get(row), plan.mode(), wait)) {
+          continue;
+        }
+        if (wait) {
+          changed = tables.get(i);
+          continue;
+        }
+        if (plan.locked() == ModifyPlan.Locked.SKIP) {
+          return false;
+        }
+        throw new DatabaseException(
+            SqlState.LOCK_NOT_AVAILABLE,
+            "another transaction has locked or changed a row of " + tables.get(i).name());
+      }
+      return true;
+    }
+
+    /** A changed row is reported once all are locked, so that one more run is enough. */
+    @Override
+    public void finish() {
+      if (changed != null) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "a row of table "
+                + changed.name()
+                + " was changed by a concurrent transaction; run the transaction again");
+      }
+      for (Batch rows : locked) {
+        output.add(
+            plan.joined().isEmpty() ? columns(rows, 1, evaluators.table().columns().size()) : rows);
+      }
+    }
+
+    @Override
+    public long updateCount() {
+      return count;
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+
+/** MERGE. A target row that would be changed twice raises 21000. */
+public final class MergeModification extends Modification {
+  private static final long INSERT = 1;
+  private static final long UPDATE = 2;
+  private static final long DELETE = 3;
+  private static final long REFUSED = 4;
+  private static final long REMAINDER = 5;
+
+  private final Triggers.Change updates;
+
+  /** A merge; input: action, row id, values of all columns. */
+  public MergeModification(ModifyPlan.Merge plan, Operator input, RowEvaluators evaluators) {
+    super(plan, input, evaluators, false);
+    this.updates =
+        new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
+  }
+
+  @Override
+  Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
+    return new MergeRun(context, output, writer);
+  }
+
+  private final class MergeRun implements Run {
+    private final ExecutionContext context;
+    private final RowEvaluators.Output output;
+    private final RowWriter writer;
+    private final RowIdTracker touched;
+    private long count;
+
+    MergeRun(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
+      this.writer = writer;
+      this.touched = writer.touched(evaluators.table());
+      this.context = context;
+      this.output = output;
+    }
+
+    @Override
+    public void add(Batch batch) {
+      if (rows(batch, REFUSED).size() > 0) {
+        throw evaluators.refused();
+      }
+      delete(rows(batch, DELETE));
+      update(rows(batch, UPDATE));
+      count += insert(rows(batch, INSERT), true);
+      // They come behind the rows that they are left of, whose place in time they take.
+      long unused = insert(rows(batch, REMAINDER), false);
+    }
+
+    private Batch rows(Batch batch, long action) {
+      LongColumn actions = (LongColumn) batch.column(0);
+      int[] positions = new int[batch.size()];
+      int selected = 0;
+      for (int i = 0; i < batch.size(); i++) {
+        if (!actions.isNull(i) && actions.get(i) == action) {
+          positions[selected++] = i;
+        }
+      }
+      return batch.select(positions, selected);
+    }
+
+    private Batch values(Batch rows) {
+      return columns(rows, 2, evaluators.table().columns().size());
+    }
+
+    private long[] targets(Batch rows) {
+      long[] rowIds = rowIds((LongColumn) rows.column(1));
+      if (!touched.addAll(rowIds, rowIds.length)) {
+        throw new DatabaseException(
+            SqlState.CARDINALITY_VIOLATION,
+            "MERGE would change a row of "
+                + evaluators.table().name()
+                + " a second time; let each target row match one source row");
+      }
+      return rowIds;
+    }
+
+    private void delete(Batch rows) {
+      if (rows.size() > 0) {
+        long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
+        writer.delete(evaluators.table(), rowIds);
+        output.add(output.deleted(values(withIds(rows, 1, rowIds))));
+        count += rowIds.length;
+      }
+    }
+
+    private void update(Batch rows) {
+      if (rows.size() > 0) {
+        long[] rowIds = targets(rows);
+        Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
+        evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
+        Batch returned = output.updated(passed.rows(), passed.of(rowIds));
+        writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
+        output.add(returned);
+        count += passed.rows().size();
+      }
+    }
+
+    private long insert(Batch rows, boolean returned) {
+      Batch values = writer.triggers().beforeInsert(evaluators.table(), values(rows));
+      if (values.size() > 0) {
+        evaluators.check(values, Rule.INSERT_POLICY, context);
+        writer.insert(evaluators.table(), values);
+        if (returned) {
+          output.add(output.inserted(values));
+        }
+      }
+      return values.size();
+    }
+
+    @Override
+    public long updateCount() {
+      return count;
+    }
+  }
+}

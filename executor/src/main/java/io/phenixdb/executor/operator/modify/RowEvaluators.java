@@ -1,0 +1,190 @@
+package io.phenixdb.executor.operator.modify;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Columns;
+import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.ErrorSubject;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a modification evaluates over whole rows of its table.
+ *
+ * @param checks CHECK constraints that must not be false
+ * @param returning RETURNING, empty for none
+ * @param returnsVersions whether it reads OLD or NEW
+ */
+public record RowEvaluators(
+    TableDefinition table, List<Check> checks, List<Evaluator> returning, boolean returnsVersions) {
+  public RowEvaluators {
+    checks = List.copyOf(checks);
+    returning = List.copyOf(returning);
+  }
+
+  /** A condition over the table's columns. */
+  public record Check(String name, Evaluator condition, Rule rule) {}
+
+  /**
+   * Checks rows that are about to be written: raises 42501 when a row policy is not true, then
+   * 23514 or 23502 when a constraint is false for one of them.
+   *
+   * @param policies the policies that concern the rows
+   */
+  void check(Batch rows, Rule policies, ExecutionContext context) {
+    checkPolicies(rows, policies, context);
+    for (Check check : checks) {
+      boolean ofView = check.rule() == Rule.CHECK_OPTION;
+      if (check.rule() == Rule.DOMAIN) {
+        var unused = check.condition().evaluate(rows, context);
+      }
+      boolean ofPartition = check.rule() == Rule.PARTITION;
+      if (!ofView
+          && !ofPartition
+          && check.rule() != Rule.NOT_NULL
+          && check.rule() != Rule.CONSTRAINT) {
+        continue;
+      }
+      LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
+      for (int i = 0; i < result.size(); i++) {
+        if (ofView && (result.isNull(i) || result.get(i) == 0)) {
+          throw new DatabaseException(
+              SqlState.CHECK_OPTION_VIOLATION,
+              "a new row violates the CHECK OPTION of view "
+                  + check.name()
+                  + " or of one that it reads");
+        }
+        if (ofPartition && (result.isNull(i) || result.get(i) == 0)) {
+          throw new DatabaseException(
+              SqlState.CHECK_VIOLATION,
+              "a row of %s is not within the bound of %s; create a partition for it"
+                  .formatted(table.name(), check.name()));
+        }
+
+        if (check.rule() == Rule.NOT_NULL && !result.isNull(i) && result.get(i) == 0) {
+          throw new DatabaseException(
+              SqlState.NOT_NULL_VIOLATION,
+              "column "
+                  + check.name()
+                  + " does not allow NULL in that partition of "
+                  + table.name());
+        }
+        if (!result.isNull(i) && result.get(i) == 0) {
+          throw new DatabaseException(
+                  SqlState.CHECK_VIOLATION,
+                  "a row of " + table.name() + " violates the check constraint " + check.name())
+              .about(
+                  new ErrorSubject(table.name().schema(), table.name().name(), "", check.name()));
+        }
+      }
+    }
+  }
+
+  /** The rows that {@code returning} computes of some rows, checked as new rows of the table. */
+  public Batch completed(Batch rows, ExecutionContext context) {
+    Batch completed = ProjectOperator.project(rows, returning, context);
+    check(completed, Rule.UPDATE_POLICY, context);
+    return completed;
+  }
+
+  /** Raises 42501 when a row policy is not true for one of the rows. */
+  void checkPolicies(Batch rows, Rule policies, ExecutionContext context) {
+    for (Check check : checks) {
+      if (check.rule() == policies) {
+        require(check.condition(), rows, context);
+      }
+    }
+  }
+
+  /** Raises 42501 when a condition of row policies is not true for one of the rows. */
+  void require(Evaluator condition, Batch rows, ExecutionContext context) {
+    LongColumn result = (LongColumn) condition.evaluate(rows, context);
+    for (int i = 0; i < result.size(); i++) {
+      if (result.isNull(i) || result.get(i) == 0) {
+        throw refused();
+      }
+    }
+  }
+
+  DatabaseException refused() {
+    return new DatabaseException(
+        SqlState.INSUFFICIENT_PRIVILEGE,
+        "permission denied: a row violates the row level security policies of table "
+            + table.name().name());
+  }
+
+  /** The RETURNING rows of a statement. */
+  final class Output {
+    private final ExecutionContext context;
+    private final List<Batch> batches = new ArrayList<>();
+
+    Output(ExecutionContext context) {
+      this.context = context;
+    }
+
+    /** What {@link #add} takes for inserted rows. */
+    Batch inserted(Batch rows) {
+      return returnsVersions ? withVersions(rows, null, true) : rows;
+    }
+
+    /** The same for the new values of rows that are about to be updated. */
+    Batch updated(Batch rows, long[] rowIds) {
+      if (!returnsVersions || rowIds.length == 0) {
+        return inserted(rows);
+      }
+      int[] all = IntStream.range(0, table.columns().size()).toArray();
+      return withVersions(
+          rows,
+          context.transaction().read(table).fetch(rowIds, rowIds.length, all, new ScanStatistics()),
+          true);
+    }
+
+    /** The same for deleted rows. */
+    Batch deleted(Batch rows) {
+      return returnsVersions ? withVersions(rows, rows, false) : rows;
+    }
+
+    private Batch withVersions(Batch rows, @Nullable Batch old, boolean hasNew) {
+      List<ColumnVector> columns = new ArrayList<>();
+      for (int i = 0; i < rows.width(); i++) {
+        columns.add(rows.column(i));
+      }
+      for (int i = 0; i < table.columns().size(); i++) {
+        columns.add(
+            old == null
+                ? Columns.nulls(table.columns().get(i).type(), rows.size())
+                : old.column(i));
+      }
+      for (boolean present : new boolean[] {old != null, hasNew}) {
+        columns.add(BoxedValues.repeat(DataType.BOOLEAN, present ? 1L : null, rows.size()));
+      }
+      return Batch.of(rows.size(), columns.toArray(ColumnVector[]::new));
+    }
+
+    void add(Batch rows) {
+      if (!returning.isEmpty() && rows.size() > 0) {
+        batches.add(ProjectOperator.project(rows, returning, context));
+      }
+    }
+
+    List<Batch> batches() {
+      return batches;
+    }
+  }
+
+  Output output(ExecutionContext context) {
+    return new Output(context);
+  }
+}

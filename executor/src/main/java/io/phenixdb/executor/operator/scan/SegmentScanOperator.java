@@ -1,0 +1,218 @@
+package io.phenixdb.executor.operator.scan;
+
+import io.phenixdb.executor.expression.ConstantEvaluator;
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.function.datetime.SpanFunctions;
+import io.phenixdb.executor.operator.Cursors;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.FilterOperator;
+import io.phenixdb.executor.operator.JoinFilter;
+import io.phenixdb.executor.operator.KeyFilterOperator;
+import io.phenixdb.executor.operator.Morsels;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.value.hash.KeyIndex;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.engine.read.ColumnRange;
+import io.phenixdb.storage.engine.read.PartitionedScan;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.read.TimeSpans;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a table, skipping blocks by the ranges and rows by the filter. */
+public final class SegmentScanOperator implements Operator {
+
+  /**
+   * A range whose bounds are computed when the scan starts.
+   *
+   * @param lower constant, or null for no bound
+   * @param upper constant, or null for no bound
+   * @param spans constant, or null where there are bounds
+   */
+  public record Range(
+      int column,
+      @Nullable Evaluator lower,
+      @Nullable Evaluator upper,
+      @Nullable Evaluator spans) {}
+
+  /** Smaller tables are read in less time than it takes to wake another thread. */
+  private static final long LEAST_ROWS = 32_768;
+
+  private final PhysicalPlan.SegmentScan plan;
+  private final PhysicalPlan counted;
+  private final List<Range> ranges;
+  private final @Nullable Evaluator filter;
+  private final int[] columns;
+  private final ScanRequest plain;
+
+  /**
+   * A scan; the filter reads the scan's output columns.
+   *
+   * @param counted the operator in whose statistics the rows are counted
+   */
+  public SegmentScanOperator(
+      PhysicalPlan.SegmentScan plan,
+      PhysicalPlan counted,
+      List<Range> ranges,
+      @Nullable Evaluator filter) {
+    this.plan = plan;
+    this.counted = counted;
+    this.ranges = List.copyOf(ranges);
+    this.filter = filter;
+    this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    this.plain = new ScanRequest(columns, List.of(), plan.tiers());
+  }
+
+  @Override
+  public BatchCursor open(ExecutionContext context) {
+    ScanRequest request = request(context);
+    if (request == null) {
+      return Cursors.empty();
+    }
+    TableReader table = context.transaction().read(plan.table());
+    BatchCursor rows = table.scan(request, context.statistics(counted));
+    long count = table.estimatedRows();
+    if (count >= LEAST_ROWS) {
+      context.progress().scans(count);
+      rows = new ScannedRows(rows, count, context.progress());
+    }
+    return filtered(rows, context);
+  }
+
+  @Override
+  public boolean splits(ExecutionContext context) {
+    return context.transaction().read(plan.table()).estimatedRows() >= LEAST_ROWS;
+  }
+
+  @Override
+  public @Nullable Morsels split(ExecutionContext context, int most) {
+    ScanRequest request = request(context);
+    if (request == null) {
+      return Morsels.none();
+    }
+    PartitionedScan scan = context.transaction().partition(plan.table(), request, most);
+    if (scan == null) {
+      return null;
+    }
+    long rows = context.transaction().read(plan.table()).estimatedRows();
+    context.progress().scans(rows);
+    long share = rows / Math.max(1, scan.parts());
+    return new Morsels() {
+      @Override
+      public int count() {
+        return scan.parts();
+      }
+
+      @Override
+      public BatchCursor open(int part, ExecutionContext own) {
+        return filtered(
+            new ScannedRows(scan.open(part, own.statistics(counted)), share, own.progress()), own);
+      }
+    };
+  }
+
+  @Override
+  public Operator within(int column, JoinFilter join) {
+    DataType type = plan.columns().get(column).type();
+    if (columns[column] < 0 || type.layout() != Layout.LONG) {
+      return this;
+    }
+    List<Range> narrower = new ArrayList<>(ranges);
+    narrower.add(
+        new Range(
+            columns[column],
+            new ConstantEvaluator(join.least(), type),
+            new ConstantEvaluator(join.most(), type),
+            null));
+    Operator scan = new SegmentScanOperator(plan, counted, narrower, filter);
+    return join.distant() && join.keys() instanceof KeyIndex keys
+        ? new KeyFilterOperator(scan, column, keys, true)
+        : scan;
+  }
+
+  /** The ordinals of the columns that it reads. Not to be changed. */
+  public int[] columns() {
+    return columns;
+  }
+
+  /** The condition over these columns, or null. */
+  public @Nullable Evaluator filter() {
+    return filter;
+  }
+
+  /** About how many rows a run would examine. */
+  public long rowsToRead(ExecutionContext context) {
+    ScanRequest request = request(context);
+    return request == null ? 0 : context.transaction().read(plan.table()).estimatedRows(request);
+  }
+
+  private BatchCursor filtered(BatchCursor cursor, ExecutionContext context) {
+    return filter == null ? cursor : FilterOperator.filter(cursor, filter, context);
+  }
+
+  /** What to read, or null for nothing. */
+  private @Nullable ScanRequest request(ExecutionContext context) {
+    if (filter != null && FilterOperator.rejectsAll(filter, context)) {
+      return null;
+    }
+    if (ranges.isEmpty()) {
+      return plain;
+    }
+    List<ColumnRange> bounds = bounds(ranges, context);
+    if (bounds == null) {
+      return null;
+    }
+    ScanRequest request = new ScanRequest(columns, bounds, plan.tiers());
+    for (Range range : ranges) {
+      if (range.column() == ScanRequest.ROW_ID
+          && Objects.requireNonNull(range.lower()).value(context) instanceof Long first) {
+        request = request.from(first);
+      }
+    }
+    return request;
+  }
+
+  /** The ranges of a run, or null for no rows: a comparison with NULL is true for none. */
+  public static @Nullable List<ColumnRange> bounds(List<Range> ranges, ExecutionContext context) {
+    List<ColumnRange> bounds = new ArrayList<>(ranges.size());
+    for (Range range : ranges) {
+      Object lower = bound(range.lower(), context);
+      Object upper = bound(range.upper(), context);
+      TimeSpans spans =
+          range.spans() == null
+              ? null
+              : SpanFunctions.spans(
+                  (ArrayColumn) range.spans().evaluate(Evaluator.ONE_ROW, context), 0);
+      boolean empty =
+          (range.lower() != null && lower == null)
+              || (range.upper() != null && upper == null)
+              || (spans != null && spans.isEmpty());
+      if (empty) {
+        return null;
+      }
+      if (range.column() != ScanRequest.ROW_ID) {
+        bounds.add(new ColumnRange(range.column(), lower, upper, spans));
+      }
+    }
+    return bounds;
+  }
+
+  /** A bound as zone maps have them; null without one, and for NULL. */
+  private static @Nullable Object bound(@Nullable Evaluator bound, ExecutionContext context) {
+    if (bound == null) {
+      return null;
+    }
+    Object value = bound.value(context);
+    return value instanceof byte[] bytes && bound.type().extension() != null
+        ? ExtendedValues.key(bytes)
+        : value;
+  }
+}

@@ -1,0 +1,38 @@
+package io.phenixdb.executor.operator.scan;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.JoinFilter;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.ScanKeys;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Reads a system table.
+ *
+ * @param keys the values that a filter or a join above wants, by output column
+ */
+public record SystemScanOperator(
+    PhysicalPlan.SystemScan plan, Map<Integer, Function<ExecutionContext, ScanKeys>> keys)
+    implements Operator {
+  @Override
+  public BatchCursor open(ExecutionContext context) {
+    int[] columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    Map<Integer, ScanKeys> wanted = new HashMap<>();
+    keys.forEach((column, values) -> wanted.put(columns[column], values.apply(context)));
+    return context.systemTables().read(plan.schema(), plan.table(), columns, wanted, context);
+  }
+
+  @Override
+  public Operator within(int column, JoinFilter filter) {
+    if (!(filter.few() instanceof ScanKeys.Numbers few)) {
+      return this;
+    }
+    var more = new HashMap<>(keys);
+    more.putIfAbsent(column, _ -> few);
+    return new SystemScanOperator(plan, more);
+  }
+}

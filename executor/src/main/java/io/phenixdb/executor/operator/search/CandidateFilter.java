@@ -1,0 +1,197 @@
+package io.phenixdb.executor.operator.search;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.scan.SegmentScanOperator;
+import io.phenixdb.executor.operator.scan.TierFilter;
+import io.phenixdb.executor.operator.search.FilterIdentity.Asked;
+import io.phenixdb.executor.operator.search.RecentFilters.Passing;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.ColumnRange;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.TableReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which rows of the table an index may return: those that pass the filter and live in the wanted
+ * tiers. Confined to one run.
+ *
+ * <p>The rows that pass are known from an earlier search, or found by a key or an index where they
+ * are few, or by a scan. What a scan finds is remembered for the next search.
+ */
+public final class CandidateFilter {
+  /** Share of the rows up to which an index finds them faster than a scan. */
+  private static final double FEW = 0.03;
+
+  private final PhysicalPlan.FilteredSearch plan;
+  private final SearchFilter filter;
+  private final RowCondition condition;
+  private final ExecutionContext context;
+  private final boolean allTiers;
+
+  /** The filter with the values of this run, when others may ask the same. */
+  private final @Nullable Asked asked;
+
+  private boolean comesOften;
+
+  /** The rows that pass, once they were wanted; not where they depend on the input row. */
+  private @Nullable RowIdSet shared;
+
+  /**
+   * The candidates of one run.
+   *
+   * @param condition the filter, put to rows
+   */
+  public CandidateFilter(
+      PhysicalPlan.FilteredSearch plan,
+      SearchFilter filter,
+      RowCondition condition,
+      ExecutionContext context) {
+    this.plan = plan;
+    this.filter = filter;
+    this.condition = condition;
+    this.context = context;
+    this.allTiers = TierFilter.all(plan.tiers());
+    FilterIdentity identity = filter.identity();
+    this.asked = identity == null || !allTiers ? null : identity.asked(context);
+  }
+
+  /**
+   * Whether the filter had better be asked about the rows that a search comes across: it is not
+   * known which rows pass, and to find out does not pay yet.
+   */
+  public boolean areAsked() {
+    if (filter.condition() == null || shared != null || !allTiers) {
+      return false;
+    }
+    if (asked == null) {
+      return true;
+    }
+    if (known(asked) != null) {
+      return false;
+    }
+    comesOften = filter.recent().comesOften(asked, table().estimatedRows());
+    return !comesOften;
+  }
+
+  /** The share of rows that passed when this was last known. */
+  public FilterSelectivity passingShare() {
+    return filter.share();
+  }
+
+  /** The filter for an input row, to be asked about rows that a search comes across. */
+  public CandidateRows asked(@Nullable Batch input, int inputRow) {
+    int[] columns = plan.filterColumns().stream().mapToInt(Integer::intValue).toArray();
+    return new CandidateRows(
+        table(),
+        columns,
+        condition,
+        input,
+        inputRow,
+        filter.share().get(),
+        context.statistics(plan));
+  }
+
+  /** The ids of the candidates for an input row, or null when every row of the table is one. */
+  public @Nullable RowIdSet rowIds(@Nullable Batch input, int inputRow) {
+    if (filter.condition() == null && allTiers) {
+      return null;
+    }
+    if (condition.perInputRow()) {
+      RowIdSet rows = new RowIdSet();
+      scan(input, inputRow, 1, rows);
+      return rows;
+    }
+    RowIdSet rows = shared;
+    if (rows == null) {
+      rows = passing();
+      shared = rows;
+    }
+    return rows;
+  }
+
+  private RowIdSet passing() {
+    Passing known = asked == null ? null : known(asked);
+    Operator lookup = filter.lookup();
+    if (known == null && lookup != null && !comesOften && filter.share().get() <= FEW) {
+      return lookedUp(lookup);
+    }
+    long version = table().version();
+    if (known != null && known.version() == version) {
+      return known.rows();
+    }
+    RowIdSet rows = known == null ? new RowIdSet() : RowIdSet.extending(known.rows());
+    long next = scan(null, 0, known == null ? 1 : known.nextRowId(), rows);
+    if (asked != null && version != TableReader.NO_VERSION) {
+      long readTo = known == null ? next : known.readTo();
+      filter.recent().put(asked, new Passing(version, next, readTo, rows));
+    }
+    return rows;
+  }
+
+  /** What is known and holds for this transaction, or null. */
+  private @Nullable Passing known(Asked filterAsked) {
+    Passing known = filter.recent().find(filterAsked);
+    TableReader table = table();
+    // An older snapshot sees rows that were gone when all were read. And once as many have come
+    // since as there are, most of the ids may be of rows that are gone.
+    return known == null
+            || !table.isSince(known.version())
+            || known.nextRowId() - known.readTo() > table.estimatedRows()
+        ? null
+        : known;
+  }
+
+  private TableReader table() {
+    return context.transaction().read(plan.table());
+  }
+
+  private RowIdSet lookedUp(Operator lookup) {
+    RowIdSet rows = new RowIdSet();
+    try (BatchCursor cursor = lookup.open(context)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        LongColumn ids = (LongColumn) batch.column(0);
+        for (int i = 0; i < ids.size(); i++) {
+          rows.add(ids.get(i));
+        }
+      }
+    }
+    filter.share().observe(rows.size(), table().estimatedRows());
+    return rows;
+  }
+
+  /**
+   * Asks the filter about the rows from a row id on, blocks apart that its ranges exclude.
+   *
+   * @param passing receives the ids of those that pass
+   * @return a row id beyond all rows that were seen
+   */
+  private long scan(@Nullable Batch input, int inputRow, long firstRowId, RowIdSet passing) {
+    List<ColumnRange> ranges = SegmentScanOperator.bounds(filter.ranges(), context);
+    if (ranges == null) {
+      return firstRowId;
+    }
+    int[] columns = new int[plan.filterColumns().size() + 1];
+    for (int i = 0; i < columns.length - 1; i++) {
+      columns[i] = plan.filterColumns().get(i);
+    }
+    columns[columns.length - 1] = ScanRequest.ROW_ID;
+    ScanRequest request = new ScanRequest(columns, ranges, plan.tiers()).from(firstRowId);
+    long next = firstRowId;
+    try (BatchCursor cursor = table().scan(request, context.statistics(plan))) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        context.checkCancelled();
+        LongColumn ids = (LongColumn) batch.column(columns.length - 1);
+        next = Math.max(next, ids.get(batch.size() - 1) + 1);
+        condition.collect(input, inputRow, batch, ids, passing);
+      }
+    }
+    filter.share().observe(passing.size(), table().estimatedRows());
+    return next;
+  }
+}

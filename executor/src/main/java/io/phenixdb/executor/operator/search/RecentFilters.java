@@ -1,0 +1,79 @@
+package io.phenixdb.executor.operator.search;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.phenixdb.executor.operator.search.FilterIdentity.Asked;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which rows pass the filters of recent searches, so that a filter that comes again is not asked
+ * about every row again. A bit a row, at most 64 MiB in all. Thread-safe; one a database.
+ *
+ * <p>What is known stays true: a row's version passes a filter or does not, for ever. Rows that
+ * came later are looked at when they are needed; rows that are gone are invisible to every search.
+ */
+public final class RecentFilters {
+  private static final long MOST_BYTES = 64L << 20;
+
+  /** An entry without its rows. */
+  private static final int ENTRY_BYTES = 512;
+
+  /**
+   * Rows to which a filter can be put in the time that a search loses by not knowing who passes. So
+   * many more searches than one must come for a filter on a larger table.
+   */
+  private static final int ROWS_FOR_A_SEARCH = 50_000;
+
+  private final Cache<Asked, Entry> entries =
+      Caffeine.newBuilder()
+          .maximumWeight(MOST_BYTES)
+          .weigher((Asked asked, Entry entry) -> entry.bytes())
+          .executor(Runnable::run)
+          .build();
+
+  /**
+   * The rows that pass a filter, of those that were committed before a row id.
+   *
+   * @param version of the table, for which they are complete
+   * @param nextRowId what was committed later has this id or a larger one
+   * @param readTo what {@code nextRowId} was when all rows were read; ids before it were of rows
+   *     that stood then
+   */
+  record Passing(long version, long nextRowId, long readTo, RowIdSet rows) {}
+
+  private record Entry(int searches, @Nullable Passing passing) {
+    int bytes() {
+      long rows = passing == null ? 0 : passing.rows().memoryBytes();
+      return (int) Math.min(Integer.MAX_VALUE, ENTRY_BYTES + rows);
+    }
+  }
+
+  /** What is known about a filter, or null. */
+  @Nullable Passing find(Asked filter) {
+    Entry entry = entries.getIfPresent(filter);
+    return entry == null ? null : entry.passing();
+  }
+
+  /** Remembers the rows that pass a filter. */
+  void put(Asked filter, Passing passing) {
+    passing.rows().keep();
+    entries.put(filter, new Entry(0, passing));
+  }
+
+  /**
+   * Counts a search with a filter about which nothing is known, and says whether so many have come
+   * that finding all rows that pass would have been worth it.
+   *
+   * @param rows of the table
+   */
+  boolean comesOften(Asked filter, long rows) {
+    Entry entry = entries.getIfPresent(filter);
+    int searches = entry == null ? 0 : entry.searches();
+    if (searches * (long) ROWS_FOR_A_SEARCH >= rows) {
+      return true;
+    }
+    entries.put(filter, new Entry(searches + 1, null));
+    return false;
+  }
+}

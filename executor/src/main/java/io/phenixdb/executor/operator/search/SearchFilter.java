@@ -1,0 +1,47 @@
+package io.phenixdb.executor.operator.search;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.scan.SegmentScanOperator;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The filter of a search, the ways to the rows that pass it, and what is known about it from one
+ * run to the next. Thread-safe.
+ *
+ * @param condition over input columns then filter columns, or null when every row passes
+ * @param ranges bounds that it implies, for skipping blocks
+ * @param lookup returns the ids of the rows that pass, or null when no key or index fits
+ * @param identity under which others ask the same, or null when each run may ask something else
+ * @param share of the rows that passed last
+ * @param recent which rows passed what was asked, by all searches of the database
+ */
+public record SearchFilter(
+    @Nullable Evaluator condition,
+    List<SegmentScanOperator.Range> ranges,
+    @Nullable Operator lookup,
+    @Nullable FilterIdentity identity,
+    FilterSelectivity share,
+    RecentFilters recent) {
+
+  /** The filter of a search that has not run yet. */
+  public static SearchFilter of(
+      PhysicalPlan.FilteredSearch plan,
+      Function<Expression, Evaluator> compiler,
+      List<SegmentScanOperator.Range> ranges,
+      @Nullable Operator lookup,
+      RecentFilters recent) {
+    Expression condition = plan.filter();
+    return new SearchFilter(
+        condition == null ? null : compiler.apply(condition),
+        ranges,
+        lookup,
+        FilterIdentity.of(plan, compiler),
+        new FilterSelectivity(),
+        recent);
+  }
+}

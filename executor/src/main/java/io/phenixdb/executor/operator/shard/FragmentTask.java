@@ -1,0 +1,74 @@
+package io.phenixdb.executor.operator.shard;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.StatementResources;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.engine.Transaction;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a fragment, as the coordinator gives it to each shard. In this process it shares
+ * the statement's memory, temporary files and cancellation. Thread-safe.
+ *
+ * @param coordinator only what any thread may ask of it is used
+ */
+record FragmentTask(
+    Fragment fragment,
+    @Nullable Object[] parameters,
+    RunOptions options,
+    ExecutionContext coordinator)
+    implements ShardTask {
+
+  @Override
+  public BatchCursor open(Transaction branch, int shard) {
+    StatementResources shared = coordinator.resources();
+    ExecutionContext context =
+        new ExecutionContext(
+            branch,
+            FragmentParameters.onShard(parameters, shard),
+            coordinator.statementStart(),
+            coordinator.session(),
+            coordinator.systemTables(),
+            coordinator.cancellation(),
+            coordinator.progress(),
+            new StatementResources(
+                shared.memory(),
+                shared.files(),
+                options.workMemoryBytes(),
+                shared.workers(),
+                options.threads()),
+            options.newProfile());
+    return fragment.open(options, context);
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return coordinator.cancellation().requested();
+  }
+
+  @Override
+  public byte[] encode(Catalog catalog) {
+    return new TaskMessage(
+            fragment.encode(catalog),
+            FragmentCodecs.Value.allOf(parameters),
+            options,
+            SessionFacts.of(coordinator.session()),
+            coordinator.statementStart(),
+            coordinator.cancellation().remainingMillis(),
+            coordinator.resources().files().limitBytes())
+        .encode(catalog);
+  }
+
+  /** Whether it could travel: it is decoded, and gives the same bytes again. For assertions. */
+  boolean survivesEncoding(Catalog catalog) {
+    byte[] bytes = encode(catalog);
+    TaskMessage message = TaskMessage.decode(bytes, catalog);
+    PhysicalPlan plan = message.plan(catalog);
+    return Arrays.equals(bytes, message.encode(catalog))
+        && plan.equals(fragment.operators().getFirst());
+  }
+}

@@ -1,0 +1,83 @@
+package io.phenixdb.executor.operator.shard;
+
+import io.phenixdb.executor.operator.SequenceValues;
+import io.phenixdb.executor.operator.SessionView;
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a fragment may ask of its session. Functions that need more are not in fragments.
+ *
+ * @param settings those of {@link #SETTINGS} that the session has
+ */
+record SessionFacts(
+    String user,
+    String sessionUser,
+    ZoneId zone,
+    DateOrder dateOrder,
+    Map<String, String> settings,
+    @Nullable Instant transactionStart) {
+
+  /** What casts and the functions that run in shards read. */
+  private static final List<String> SETTINGS =
+      List.of(
+          SettingDefinition.CATALOG_NAMES,
+          SettingDefinition.DATE_STYLE,
+          SettingDefinition.INTERVAL_STYLE,
+          SettingDefinition.BYTEA_OUTPUT,
+          "pg_trgm.similarity_threshold",
+          "pg_trgm.word_similarity_threshold",
+          "pg_trgm.strict_word_similarity_threshold");
+
+  static SessionFacts of(SessionView session) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (String name : SETTINGS) {
+      try {
+        settings.put(name, session.settings().apply(name));
+      } catch (DatabaseException e) {
+        if (e.state() != SqlState.UNDEFINED_OBJECT) {
+          throw e;
+        }
+      }
+    }
+    return new SessionFacts(
+        session.user(),
+        session.sessionUser(),
+        session.zone(),
+        session.dateOrder(),
+        settings,
+        session.sessions().transactionStart());
+  }
+
+  /** The session as a fragment on another node sees it. */
+  SessionView view() {
+    return new SessionView(
+        user,
+        sessionUser,
+        "",
+        "",
+        "",
+        zone,
+        dateOrder,
+        this::setting,
+        new SequenceValues(),
+        new AbsentSession(transactionStart));
+  }
+
+  private String setting(String name) {
+    String value = settings.get(name);
+    if (value == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT, "a plan fragment has no setting \"" + name + "\"");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,98 @@
+package io.phenixdb.executor.operator.summary;
+
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A series from its first point to its last, as far as a time-weighted average needs it.
+ *
+ * @param area the integral between the two, in values times seconds
+ */
+public record WeightedSpan(Weighting weighting, Point first, Point last, double area) {
+
+  /** A value at a time, in microseconds since 1970. */
+  public record Point(long micros, double value) {
+    double secondsTo(Point later) {
+      // Both may lie at the ends of the range of long.
+      long span = later.micros - micros;
+      return (span < 0 ? (double) later.micros - micros : span) / 1e6;
+    }
+  }
+
+  /** The span of a single point. */
+  static WeightedSpan of(Weighting weighting, Point point) {
+    return new WeightedSpan(weighting, point, point, 0);
+  }
+
+  /** The time from the first point to the last. */
+  public double seconds() {
+    return first.secondsTo(last);
+  }
+
+  /** This span, one that begins later, and the time between them; 22023 when they overlap. */
+  WeightedSpan then(WeightedSpan next) {
+    requireBefore(next);
+    double between = weighting.area(last, next.first);
+    return new WeightedSpan(weighting, first, next.last, area + between + next.area);
+  }
+
+  private void requireBefore(WeightedSpan next) {
+    weighting.require(next.weighting);
+    if (last.micros >= next.first.micros) {
+      throw Errors.invalidArgument(
+          "values of TIME_WEIGHT overlap in time or are out of order; take those of one series"
+              + " at a time, by GROUP BY or PARTITION BY");
+    }
+  }
+
+  /**
+   * This span drawn out to the ends of its bucket, as far as its neighbours tell what lies there;
+   * 22023 when it or they lie elsewhere.
+   */
+  public WeightedSpan within(
+      long startMicros,
+      long endMicros,
+      @Nullable WeightedSpan previous,
+      @Nullable WeightedSpan next) {
+    if (startMicros > first.micros
+        || endMicros < last.micros
+        || (previous != null && previous.last.micros > startMicros)
+        || (next != null && next.first.micros < endMicros)) {
+      throw Errors.invalidArgument(
+          "the points of INTERPOLATED_AVERAGE must lie in their bucket, and those of its neighbours"
+              + " outside; give the start and the width that the rows were grouped by");
+    }
+    Point start = first;
+    if (previous != null) {
+      previous.requireBefore(this);
+      start = weighting.between(previous.last, first, startMicros);
+    }
+    Point end = weighting == Weighting.LOCF ? new Point(endMicros, last.value) : last;
+    if (next != null) {
+      requireBefore(next);
+      end = weighting.between(last, next.first, endMicros);
+    }
+    double all = weighting.area(start, first) + area + weighting.area(last, end);
+    return new WeightedSpan(weighting, start, end, all);
+  }
+
+  void write(ByteWriter out) {
+    out.putByte(weighting == Weighting.LOCF ? 0 : 1);
+    out.putLongs(new long[] {first.micros, last.micros}, 0, 2);
+    out.putDoubles(new double[] {first.value, last.value, area}, 0, 3);
+  }
+
+  static WeightedSpan read(ByteReader in) {
+    int method = in.getByte();
+    long[] times = in.getLongs(2);
+    double[] numbers = in.getDoubles(3);
+    SummaryKind.check((method == 0 || method == 1) && times[0] <= times[1]);
+    return new WeightedSpan(
+        method == 0 ? Weighting.LOCF : Weighting.LINEAR,
+        new Point(times[0], numbers[0]),
+        new Point(times[1], numbers[1]),
+        numbers[2]);
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * The worker threads of parallel statements. Uses nothing else of the executor.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.parallel;
-
-import org.jspecify.annotations.NullMarked;

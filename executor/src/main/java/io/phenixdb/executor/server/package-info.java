@@ -1,9 +1,0 @@
-/**
- * Several databases in one process: where they are kept, and what they share.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,342 @@
+package io.phenixdb.executor.session.group;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.session.SessionRegistry;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.database.backup.BackupLocation;
+import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.delta.HotShare;
+import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.engine.report.BackupProgress;
+import io.phenixdb.storage.engine.report.EncryptionState;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The main database of a process and the others that lie in its directory. Each has an engine of
+ * its own; they share the memory for statements and for new rows. One CREATE DATABASE or DROP
+ * DATABASE runs at a time. Thread-safe.
+ */
+public final class DatabaseGroup implements Databases {
+  /** Where PostgreSQL's tools connect to that were told no database. */
+  private static final String USUAL_NAME = "postgres";
+
+  /** A client that has just disconnected may still have its session. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The block cache of another database takes at most this share of the heap. */
+  private static final int CACHE_SHARE = 16;
+
+  private final Database main;
+  private final String mainName;
+  private final SessionRegistry sessions;
+  private final DatabaseOptions options;
+  private final BiFunction<String, DatabaseOptions, Database> opener;
+  private final @Nullable DatabaseFolders folders;
+  private final Set<String> others = new ConcurrentSkipListSet<>();
+  private final Map<String, Open> open = new ConcurrentHashMap<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private boolean closed;
+
+  private record Open(Database database, HotShare memory) {}
+
+  /**
+   * The group of a main database, which it does not close.
+   *
+   * @param sessions those of the main database
+   * @param options that the main database was opened with
+   * @param opener opens another database under a name
+   */
+  public DatabaseGroup(
+      Database main,
+      SessionRegistry sessions,
+      DatabaseOptions options,
+      BiFunction<String, DatabaseOptions, Database> opener) {
+    this.main = main;
+    this.mainName = main.name();
+    this.sessions = sessions;
+    this.options = options;
+    this.opener = opener;
+    Path directory = options.storage().directory();
+    this.folders = directory == null ? null : new DatabaseFolders(directory.resolve("databases"));
+    if (folders != null && options.storage().shared() == null) {
+      others.addAll(folders.names());
+    }
+  }
+
+  @Override
+  public List<String> names() {
+    return Stream.concat(
+            Stream.of(mainName), others.stream().filter(name -> !name.equals(mainName)))
+        .toList();
+  }
+
+  private boolean isMain(String name) {
+    return name.equals(mainName) || (name.equals(USUAL_NAME) && !others.contains(name));
+  }
+
+  @Override
+  public Database get(String name) {
+    if (isMain(name)) {
+      return main;
+    }
+    Open known = open.get(name);
+    return known != null ? known.database() : locked(() -> open(name));
+  }
+
+  private <T> T locked(Supplier<T> work) {
+    lock.lock();
+    try {
+      if (closed) {
+        throw new DatabaseException(SqlState.SHUTTING_DOWN, "the server is shutting down");
+      }
+      return work.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Database open(String name) {
+    requireExists(name);
+    if (!open.containsKey(name)) {
+      open.put(name, start(name, folders == null ? null : folders.of(name)));
+    }
+    return requireNonNull(open.get(name)).database();
+  }
+
+  private void requireExists(String name) {
+    if (!others.contains(name)) {
+      throw new DatabaseException(
+          SqlState.INVALID_CATALOG_NAME, "database \"" + name + "\" does not exist");
+    }
+  }
+
+  private Open start(String name, @Nullable Path directory) {
+    StorageOptions own = options.storage();
+    HotShare share =
+        own.hotMemory().share() instanceof HotShare first ? first.sibling() : new HotShare();
+    OperationOptions operations =
+        OperationOptions.defaults()
+            .withBlockCacheBytes(Runtime.getRuntime().maxMemory() / CACHE_SHARE)
+            .withEncryptionKey(masterKeys());
+    StorageOptions storage =
+        new StorageOptions(
+            directory,
+            true,
+            own.durability(),
+            own.groupMillis(),
+            own.segmentRows(),
+            null,
+            own.background(),
+            own.clock(),
+            operations,
+            own.hotMemory().sharedBy(share),
+            own.readOnly());
+    Open started =
+        new Open(opener.apply(name, new DatabaseOptions(storage, options.memoryBytes())), share);
+    try {
+      if (!own.readOnly()) {
+        SharedRoles.adopt(started.database().engine(), main.engine().catalog().access());
+      }
+      return started;
+    } catch (RuntimeException failure) {
+      stop(name, started);
+      throw failure;
+    }
+  }
+
+  private String masterKeys() {
+    return main.engine().encryption() instanceof EncryptionState state ? state.masterKeys() : "";
+  }
+
+  private void stop(String name, Open database) {
+    try {
+      database.database().close();
+    } finally {
+      database.memory().leave();
+      sessions.forgetDatabase(name);
+    }
+  }
+
+  @Override
+  public void create(
+      String name, @Nullable String template, @Nullable String owner, Runnable check) {
+    requireChangeable();
+    var unused =
+        locked(() -> {
+          if (isMain(name) || others.contains(name)) {
+            throw new DatabaseException(
+                SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");
+          }
+          if (template != null) {
+            copy(get(template), name, check);
+          }
+          Open created = start(name, folders == null ? null : folders.of(name));
+          open.put(name, created);
+          others.add(name);
+          // A copy of a template's token would survive the revocation of the original.
+          SharedRoles.commit(
+              created.database().engine(),
+              created.database().engine().catalog().access().tokens().stream()
+                  .<CatalogChange>map(token -> new CatalogChange.DropToken(token.name()))
+                  .toList());
+          if (owner != null) {
+            SharedRoles.commit(
+                created.database().engine(),
+                List.of(
+                    new CatalogChange.SetOwner(
+                        new ObjectOwner(SecuredObject.schema(Catalog.DEFAULT_SCHEMA), owner))));
+          }
+          return created;
+        });
+  }
+
+  private void requireChangeable() {
+    if (options.storage().shared() != null) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a cluster has one database; use schemas, or another cluster");
+    }
+    if (options.storage().readOnly()) {
+      throw new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION, "the database was opened for reading alone");
+    }
+  }
+
+  /** Fills the folder of a new database from a backup of another. */
+  private void copy(Database template, String name, Runnable check) {
+    if (folders == null) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a database in memory cannot be a template; start the server on a directory");
+    }
+    if (!template.engine().catalog().tiers().isEmpty()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a database with tiers of its own cannot be a template: its copy would use the same storage");
+    }
+    BackupProgress progress = (done, total) -> check.run();
+    Path backup = folders.work();
+    Path copy = folders.work();
+    try {
+      var unused = template.engine().backup(backup.toString(), progress);
+      OperationOptions settings = template.engine().settings().current();
+      unused =
+          BackupLocation.read(
+              new LocalDisk(),
+              backup.toString(),
+              settings.remote(),
+              masterKeys(),
+              (files, folder) ->
+                  BackupRestore.restore(
+                      files, new BackupRestore.Request(folder, copy, List.of(), null), progress));
+      folders.move(copy, folders.of(name));
+    } finally {
+      folders.clear();
+    }
+  }
+
+  @Override
+  public void drop(String name, boolean force, Runnable check) {
+    requireChangeable();
+    if (isMain(name)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_IN_USE,
+          "database \"" + name + "\" holds the others and the roles, and cannot be dropped");
+    }
+    for (long start = System.nanoTime();
+        !force && sessions.countOf(name) > 0;
+        LockSupport.parkNanos(PAUSE_NANOS)) {
+      check.run();
+      if (System.nanoTime() - start > PATIENCE_NANOS) {
+        throw new DatabaseException(
+            SqlState.OBJECT_IN_USE,
+            "database \""
+                + name
+                + "\" is being accessed by other users; end their sessions, or write WITH (FORCE)");
+      }
+    }
+    var unused =
+        locked(() -> {
+          requireExists(name);
+          if (open.remove(name) instanceof Open dropped) {
+            stop(name, dropped);
+          }
+          if (folders != null) {
+            folders.move(folders.of(name), folders.work());
+          }
+          others.remove(name);
+          if (folders != null) {
+            folders.clear();
+          }
+          return name;
+        });
+  }
+
+  @Override
+  public Runnable share(String source, List<CatalogChange> changes) {
+    if (changes.stream().anyMatch(CatalogChange.DropRole.class::isInstance)) {
+      for (String name : names()) {
+        try {
+          if (!name.equals(source)) {
+            var unused = get(name).engine().catalog().after(changes);
+          }
+        } catch (DatabaseException needed) {
+          throw new DatabaseException(
+              needed.state(), "in database " + name + ": " + needed.getMessage(), needed);
+        }
+      }
+    }
+    return others.isEmpty()
+        ? () -> {}
+        : () -> {
+          if (!source.equals(mainName)) {
+            SharedRoles.commit(main.engine(), changes);
+          }
+          // A database that is not open adopts the roles when it is opened.
+          var unused =
+              locked(() -> {
+                open.values()
+                    .forEach(other ->
+                        SharedRoles.adopt(
+                            other.database().engine(), main.engine().catalog().access()));
+                return source;
+              });
+        };
+  }
+
+  /** Closes all databases but the main one. */
+  public void close() {
+    Map<String, Open> last =
+        locked(() -> {
+          closed = true;
+          return Map.copyOf(open);
+        });
+    open.clear();
+    last.forEach(this::stop);
+  }
+}

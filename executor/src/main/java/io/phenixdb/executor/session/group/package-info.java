@@ -1,0 +1,9 @@
+/**
+ * Several databases in one process: where they are kept, and what they share.
+ *
+ * <p>Internal: not part of the public API.
+ */
+@NullMarked
+package io.phenixdb.executor.session.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.phenixdb.executor.session.transaction;
+
+import io.phenixdb.executor.expression.notification.Channels;
+import io.phenixdb.executor.expression.notification.Notification;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the end of the session's transaction does beside storing or forgetting rows, in the order in
+ * which statements have asked for it. Confined to the session.
+ */
+public final class TransactionEffects {
+  private final Channels channels;
+  private final List<Effect> effects = new ArrayList<>();
+  private long marks;
+
+  /** None yet; {@code channels} take the notifications. */
+  TransactionEffects(Channels channels) {
+    this.channels = channels;
+  }
+
+  /** Something that a statement has put off until the end of its transaction. */
+  public interface Effect {
+    /** The transaction has committed. */
+    default void commit() {}
+
+    /** The transaction, or the part of it that the effect belongs to, has ended in any way. */
+    default void end() {}
+
+    /** Whether ROLLBACK TO SAVEPOINT leaves it in place. */
+    default boolean survivesSavepoint() {
+      return false;
+    }
+  }
+
+  /** A notification; those of a transaction are sent together. */
+  public record Sending(Notification notification) implements Effect {}
+
+  public void add(Effect effect) {
+    effects.add(effect);
+  }
+
+  /** The current position, for a later rollback. */
+  public int mark() {
+    marks++;
+    return effects.size();
+  }
+
+  /** A number that changes whenever a position is marked or returned to. */
+  public long marks() {
+    return marks;
+  }
+
+  /** Like {@link #rollbackTo}, but keeps the effects that survive a savepoint. */
+  void rollbackToSavepoint(int position) {
+    marks++;
+    for (int i = effects.size() - 1; i >= position; i--) {
+      if (!effects.get(i).survivesSavepoint()) {
+        effects.remove(i).end();
+      }
+    }
+  }
+
+  /** Undoes the effects after a {@link #mark}. */
+  public void rollbackTo(int count) {
+    marks++;
+    while (effects.size() > count) {
+      effects.removeLast().end();
+    }
+  }
+
+  /** The transaction has ended. */
+  public void end(boolean committed) {
+    if (effects.isEmpty()) {
+      return;
+    }
+    List<Notification> sent = new ArrayList<>();
+    if (committed) {
+      for (Effect effect : List.copyOf(effects)) {
+        effect.commit();
+        if (effect instanceof Sending sending) {
+          sent.add(sending.notification());
+        }
+      }
+    }
+    rollbackTo(0);
+    if (!sent.isEmpty()) {
+      channels.send(sent);
+    }
+  }
+}

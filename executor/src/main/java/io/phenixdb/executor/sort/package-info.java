@@ -1,9 +1,0 @@
-/**
- * Sorting and top-k. Uses {@code operator} and {@code value}.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.sort;
-
-import org.jspecify.annotations.NullMarked;

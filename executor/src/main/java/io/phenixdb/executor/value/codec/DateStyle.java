@@ -1,0 +1,73 @@
+package io.phenixdb.executor.value.codec;
+
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.datetime.DateOrder;
+import java.util.Locale;
+
+/**
+ * The setting DateStyle.
+ *
+ * @param format how the PostgreSQL port writes dates and timestamps
+ * @param order how ambiguous input is read, and whether SQL and POSTGRES write the day first
+ */
+public record DateStyle(Format format, DateOrder order) {
+  public static final DateStyle DEFAULT = new DateStyle(Format.ISO, DateOrder.YMD);
+
+  /** The output formats. */
+  public enum Format {
+    ISO("ISO"),
+    SQL("SQL"),
+    POSTGRES("Postgres"),
+    GERMAN("German");
+
+    private final String label;
+
+    Format(String label) {
+      this.label = label;
+    }
+  }
+
+  /** The style after SET with a format, an order or both; 22023 for any other value. */
+  public DateStyle with(String value) {
+    Format newFormat = format;
+    DateOrder newOrder = order;
+    boolean ordered = false;
+    for (String part : value.toUpperCase(Locale.ROOT).split("[,\\s]+", -1)) {
+      DateOrder named =
+          switch (part) {
+            case "YMD" -> DateOrder.YMD;
+            case "DMY", "EURO", "EUROPEAN" -> DateOrder.DMY;
+            case "MDY", "US", "NONEURO", "NONEUROPEAN" -> DateOrder.MDY;
+            default -> null;
+          };
+      if (named != null) {
+        newOrder = named;
+        ordered = true;
+      } else if (!part.isEmpty()) {
+        newFormat = format(part, value);
+        newOrder = newFormat == Format.GERMAN && !ordered ? DateOrder.DMY : newOrder;
+      }
+    }
+    return new DateStyle(newFormat, newOrder);
+  }
+
+  private static Format format(String name, String value) {
+    return switch (name) {
+      case "ISO", "DEFAULT" -> Format.ISO;
+      case "SQL" -> Format.SQL;
+      case "POSTGRES", "POSTGRESQL" -> Format.POSTGRES;
+      case "GERMAN" -> Format.GERMAN;
+      default ->
+          throw Errors.invalidArgument(
+              "setting datestyle cannot be '"
+                  + value
+                  + "'; allowed: ISO, SQL, Postgres or German, and YMD, DMY or MDY");
+    };
+  }
+
+  /** The value as SHOW prints it. */
+  @Override
+  public String toString() {
+    return format.label + ", " + order;
+  }
+}

@@ -1,0 +1,144 @@
+package io.phenixdb.executor.value.codec;
+
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** HSTORE: {@code "a"=>"1", "b"=>NULL}. The key packs names and values, shorter names first. */
+public final class HstoreCodec implements TypeCodec {
+  private static final String TEXT =
+      "(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:[^\"\\s%s\\\\]|\\\\.)(?:[^\\s%<s\\\\]++|\\\\.)*+))";
+  private static final Pattern PAIR =
+      Pattern.compile(
+          "\\s*" + TEXT.formatted("=") + "\\s*=>\\s*" + TEXT.formatted(",") + "\\s*(?:,\\s*|$)",
+          Pattern.DOTALL);
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+  private static final Comparator<String> ORDER =
+      Comparator.comparing(
+          name -> name.getBytes(StandardCharsets.UTF_8),
+          Comparator.<byte[]>comparingInt(bytes -> bytes.length)
+              .thenComparing(Arrays::compareUnsigned));
+
+  /** An empty map with the order of the names. */
+  public static Map<String, @Nullable String> empty() {
+    return new TreeMap<>(ORDER);
+  }
+
+  /** The pairs of a value, in order. The caller may change the map. */
+  public static Map<String, @Nullable String> pairs(byte[] value) {
+    @Nullable Object[] texts = PackedValues.unpack(value);
+    Map<String, @Nullable String> pairs = empty();
+    for (int i = 0; i < texts.length; i += 2) {
+      pairs.put(Objects.requireNonNull(string(texts[i])), string(texts[i + 1]));
+    }
+    return pairs;
+  }
+
+  private static @Nullable String string(@Nullable Object bytes) {
+    return bytes == null ? null : new String((byte[]) bytes, StandardCharsets.UTF_8);
+  }
+
+  /** The value of a map that {@link #empty} or {@link #pairs} has made. */
+  public static byte[] box(Map<String, @Nullable String> pairs) {
+    List<@Nullable Object> texts = new ArrayList<>();
+    pairs.forEach((name, value) -> {
+      texts.add(name.getBytes(StandardCharsets.UTF_8));
+      texts.add(value == null ? null : value.getBytes(StandardCharsets.UTF_8));
+    });
+    return ExtendedValues.of(PackedValues.pack(texts.toArray()));
+  }
+
+  @Override
+  public byte[] parse(String text, DataType type, DatetimeInput datetimes) {
+    Map<String, @Nullable String> pairs = empty();
+    Matcher pair = PAIR.matcher(text);
+    for (int at = text.isBlank() ? text.length() : 0; at < text.length(); at = pair.end()) {
+      if (!pair.region(at, text.length()).lookingAt()) {
+        throw Errors.badText(text, type);
+      }
+      if (!pairs.containsKey(unescaped(pair, 1))) {
+        pairs.put(
+            unescaped(pair, 1), "null".equalsIgnoreCase(pair.group(4)) ? null : unescaped(pair, 3));
+      }
+    }
+    return box(pairs);
+  }
+
+  private static String unescaped(Matcher pair, int group) {
+    return ESCAPE
+        .matcher(pair.group(pair.group(group) == null ? group + 1 : group))
+        .replaceAll("$1");
+  }
+
+  @Override
+  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+    return text(pairs(value));
+  }
+
+  private static String text(Map<String, @Nullable String> pairs) {
+    StringJoiner text = new StringJoiner(", ");
+    pairs.forEach(
+        (name, value) -> text.add(quoted(name) + "=>" + (value == null ? "NULL" : quoted(value))));
+    return text.toString();
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** The JSON object of a value, whose members are strings and nulls. */
+  public static String json(byte[] value) {
+    StringBuilder json = new StringBuilder("{");
+    pairs(value)
+        .forEach((name, text) -> {
+          JsonText.quote(json.append(json.length() == 1 ? "" : ", "), name);
+          if (text == null) {
+            json.append(": null");
+          } else {
+            JsonText.quote(json.append(": "), text);
+          }
+        });
+    return json.append('}').toString();
+  }
+
+  @Override
+  public void send(byte[] value, DataType type, BinaryOutput out) {
+    @Nullable Object[] texts = PackedValues.unpack(value);
+    out.integer(texts.length / 2, 4);
+    for (Object text : texts) {
+      out.value(DataType.VARCHAR, text);
+    }
+  }
+
+  @Override
+  public Object receive(DataType type, BinaryInput in) {
+    Map<String, @Nullable String> pairs = empty();
+    for (long count = in.integer(4); count > 0; count--) {
+      String name = in.valueText(PostgresType.TEXT.oid());
+      if (name == null) {
+        throw BinaryInput.malformed(type, "has a name that is NULL");
+      }
+      pairs.put(name, in.valueText(PostgresType.TEXT.oid()));
+    }
+    return text(pairs);
+  }
+
+  @Override
+  public @Nullable String castText(byte[] value, DataType to) {
+    return to.kind() == TypeKind.JSON ? json(value) : null;
+  }
+}

@@ -1,0 +1,65 @@
+package io.phenixdb.executor.value.codec;
+
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Interval;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The closest standard types of the extended ones, for file formats and clients that lack them. */
+public final class StandardTypes {
+  private static final DataType DECIMAL = DataType.decimal(DataType.MAX_DECIMAL_PRECISION, 16);
+
+  private StandardTypes() {}
+
+  /** The type itself unless it is extended, or an array of an extended type. */
+  public static DataType of(DataType type) {
+    DataType component = type.component();
+    if (component != null) {
+      return DataType.array(of(component));
+    } else if (type.extension() == null) {
+      return type;
+    } else if (type.is(ExtendedKind.INTERVAL) && !type.equals(DataType.INTERVAL_IN_WORDS)) {
+      return Objects.requireNonNull(IntervalCodec.standardType(Interval.ZERO, type));
+    }
+    return type.equals(DataType.NUMERIC) ? DECIMAL : DataType.VARCHAR;
+  }
+
+  /** A column as its standard type. Numbers are rounded; a value that does not fit is an error. */
+  public static ColumnVector converted(ColumnVector column, ZoneId zone) {
+    DataType to = of(column.type());
+    if (to.equals(column.type())) {
+      return column;
+    }
+    ColumnBuilder out = new ColumnBuilder(to);
+    for (int row = 0; row < column.size(); row++) {
+      BoxedValues.append(out, converted(BoxedValues.get(column, row), column.type(), zone));
+    }
+    return out.build();
+  }
+
+  private static @Nullable Object converted(@Nullable Object value, DataType type, ZoneId zone) {
+    DataType component = type.component();
+    if (value == null) {
+      return null;
+    } else if (component != null) {
+      return Arrays.stream((Object[]) value)
+          .map(each -> converted(each, component, zone))
+          .toArray();
+    }
+    UnaryOperator<Object> conversion =
+        of(type).isCharacter()
+            ? null
+            : TypeCodec.of(type).conversion(type, of(type), DatetimeInput.in(zone));
+    return conversion == null
+        ? CastText.text(type, value, zone).getBytes(StandardCharsets.UTF_8)
+        : conversion.apply(value);
+  }
+}

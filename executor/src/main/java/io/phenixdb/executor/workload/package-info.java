@@ -1,9 +1,0 @@
-/**
- * Cumulative statistics of normalized statements, for {@code pg_stat_statements} and the advisor.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.executor.workload;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,157 @@
+package io.phenixdb.planner.advisor;
+
+import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.catalog.statistics.TableStatistics;
+import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.IndexAccess;
+import io.phenixdb.planner.plan.physical.IndexOrder;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the work of a physical plan. The unit is roughly a nanosecond, but only the ratio of
+ * two plans of one statement is meaningful.
+ */
+public final class PlanCost {
+  private static final double START = 500;
+  private static final double SCAN_A_ROW = 4;
+  private static final double TEST_A_ROW = 6;
+  private static final double FETCH_A_ROW = 100;
+  private static final double HASH_A_ROW = 25;
+  private static final double PASS_A_ROW = 5;
+  private static final double SEARCH_A_VALUE = 40;
+  private static final double ANALYZE_A_TEXT = 5_000;
+  private static final double COMPARE_A_COMPONENT = 0.25;
+
+  /** A vector index ranks about so many times the square root of its rows. */
+  private static final double RANKED_VECTORS = 5;
+
+  /** The share of rows that a full-text query is assumed to match. */
+  private static final double MATCHED_TEXTS = 0.01;
+
+  private final TableStatistics statistics;
+  private final ToDoubleFunction<PhysicalPlan> output;
+
+  /** Costs for tables of the given sizes. */
+  public PlanCost(TableStatistics statistics) {
+    this(statistics, plan -> plan.notes().estimatedRows());
+  }
+
+  /** Costs for given numbers of rows that the operators return. */
+  public PlanCost(TableStatistics statistics, ToDoubleFunction<PhysicalPlan> output) {
+    this.statistics = statistics;
+    this.output = output;
+  }
+
+  /** The cost of an operator with its inputs and subqueries. */
+  public double of(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.Apply apply) {
+      return of(apply.left()) + rows(apply.left()) * of(apply.right());
+    }
+    return START
+        + own(plan)
+        + Stream.concat(plan.inputs().stream(), SubqueryPlans.of(plan).stream())
+            .mapToDouble(this::of)
+            .sum();
+  }
+
+  private double own(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.SegmentScan scan -> rows(scan.table()) * (SCAN_A_ROW + filterCost(scan));
+      case PhysicalPlan.IndexScan scan -> indexScan(scan);
+      case PhysicalPlan.KeyLookup lookup -> FETCH_A_ROW * matches(lookup.table(), lookup.index());
+      case PhysicalPlan.KeyLookupJoin join ->
+          rows(join.input()) * FETCH_A_ROW * matches(join.table(), join.index());
+      case PhysicalPlan.VectorSearch search -> rows(search.input()) * vectorSearch(search);
+      case PhysicalPlan.TextSearch search -> rows(search.table()) * MATCHED_TEXTS * FETCH_A_ROW;
+      case PhysicalPlan.HashJoin join ->
+          rows(join.right()) * HASH_A_ROW + rows(join.left()) * PASS_A_ROW;
+      case PhysicalPlan.NestedLoopJoin join -> rows(join.left()) * rows(join.right());
+      case PhysicalPlan.Sort sort -> rows(sort.input()) * HASH_A_ROW;
+      default -> plan.inputs().stream().mapToDouble(this::rows).sum() * PASS_A_ROW;
+    };
+  }
+
+  private static double filterCost(PhysicalPlan.SegmentScan scan) {
+    if (scan.filter() == null) {
+      return 0;
+    }
+    FilterShape filter = FilterShape.of(scan);
+    return TEST_A_ROW
+        + (filter.patterns().size() + filter.contained().size()) * SEARCH_A_VALUE
+        + filter.languages().size() * ANALYZE_A_TEXT;
+  }
+
+  private double vectorSearch(PhysicalPlan.VectorSearch search) {
+    double all = rows(search.table());
+    double ranked = search.index() == null ? all : Math.min(all, RANKED_VECTORS * Math.sqrt(all));
+    int dimension = search.table().columns().get(search.vectorColumn()).type().precision();
+    return ranked * (SCAN_A_ROW + dimension * COMPARE_A_COMPONENT);
+  }
+
+  /** The operator reads the cheapest of its alternatives, or scans the table. */
+  private double indexScan(PhysicalPlan.IndexScan scan) {
+    double fetched = Double.POSITIVE_INFINITY;
+    for (List<IndexAccess> union : scan.alternatives()) {
+      fetched = Math.min(fetched, union.stream().mapToDouble(one -> fetched(scan, one)).sum());
+    }
+    IndexOrder order = scan.order();
+    if (order != null) {
+      double limit =
+          order.limit() instanceof Expression.Constant constant
+                  && constant.value() instanceof Long count
+              ? (double) count
+              : rows(scan);
+      fetched = Math.min(fetched, fetched(scan, order.access()) * Math.min(1, limit / rows(scan)));
+    }
+    return Math.min(own(scan.scan()), fetched * FETCH_A_ROW);
+  }
+
+  /** The rows in the ranges of an index: those of the result, unless other columns are tested. */
+  private double fetched(PhysicalPlan.IndexScan scan, IndexAccess access) {
+    TableDefinition table = scan.scan().table();
+    List<Integer> columns = access.index().columns();
+    FilterShape filter = FilterShape.of(scan.scan());
+    int equal = 0;
+    while (equal < columns.size() && filter.equal().contains(columns.get(equal))) {
+      equal++;
+    }
+    double ofPrefix = Math.max(rows(scan), rowsPerValue(table, columns.subList(0, equal)));
+    boolean ranged = equal < columns.size() && filter.ranged().contains(columns.get(equal));
+    if (TableIndexes.isInverted(table, access.index())
+        || equal + (ranged ? 1 : 0) == filter.equal().size() + filter.ranged().size()) {
+      return filter.equal().isEmpty() && filter.ranged().isEmpty() && scan.order() != null
+          ? rows(table)
+          : rows(scan);
+    }
+    return ranged ? Math.sqrt(ofPrefix * rows(scan)) : ofPrefix;
+  }
+
+  private double matches(TableDefinition table, @Nullable LookupIndex index) {
+    return index == null ? 1 : 1 + rowsPerValue(table, index.columns());
+  }
+
+  private double rowsPerValue(TableDefinition table, List<Integer> columns) {
+    double rows = rows(table);
+    for (int column : columns) {
+      ColumnStatistics known = statistics.column(table.id(), table.columns().get(column).id());
+      rows /= known == null ? Math.sqrt(rows(table)) : known.distinct();
+    }
+    return rows;
+  }
+
+  private double rows(TableDefinition table) {
+    return Math.max(1, statistics.rows(table.id()));
+  }
+
+  private double rows(PhysicalPlan plan) {
+    return Math.max(1, output.applyAsDouble(plan));
+  }
+}

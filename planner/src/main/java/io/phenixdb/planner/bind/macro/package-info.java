@@ -1,9 +1,0 @@
-/**
- * What the expansions of syntax into queries have in common.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.bind.macro;
-
-import org.jspecify.annotations.NullMarked;

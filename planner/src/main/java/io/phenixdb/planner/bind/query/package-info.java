@@ -1,9 +1,0 @@
-/**
- * Binds queries: FROM, grouping, the select list, ordering, set operations and WITH.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.bind.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.phenixdb.planner.bind.scope;
-
-/** The column of a table or view that a result column shows unchanged. */
-public record Origin(String schema, String table, String column) {}

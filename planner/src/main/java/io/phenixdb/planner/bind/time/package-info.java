@@ -1,9 +1,0 @@
-/**
- * Expands the syntax for time series: gap filling, time windows and forecasts.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.bind.time;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,188 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.parser.type.TypeNames;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.value.Call;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.Functions;
+import io.phenixdb.planner.binder.value.OverloadResolver;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.lookup.NameSuggestions;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
+import io.phenixdb.planner.logical.operator.NamedNotation;
+import io.phenixdb.planner.logical.operator.Registry;
+import io.phenixdb.planner.logical.operator.TimeBucketCalls;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlBasicTypeNameSpec;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
+
+/** Decides what kind of function a call means, and binds it. Confined to one statement. */
+final class CallBinder {
+  /** Operators of Calcite's grammar and the functions that they stand for. */
+  private static final Map<String, String> OPERATORS =
+      Map.of("&", "BITAND", "<<", "LEFTSHIFT", "CEILING", "CEIL");
+
+  /** Functions whose arguments are only evaluated if they are needed. */
+  private static final Set<String> CONDITIONAL = Set.of("COALESCE");
+
+  private final ExpressionBinder binder;
+  private final Expressions make;
+
+  CallBinder(ExpressionBinder binder) {
+    this.binder = binder;
+    this.make = binder.make();
+  }
+
+  RexNode bind(SqlCall call, Scope scope) {
+    if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call)) {
+      return aggregate(call, scope);
+    }
+    FunctionDefinition own = binder.userFunctions().find(call, scope);
+    if (own != null) {
+      return binder.userFunctions().value(own, call, scope);
+    }
+    if (AggregateSyntax.isAggregate(call) || Registry.WINDOWS.has(nameOf(call))) {
+      return aggregate(call, scope);
+    }
+    RexNode special = new SpecialCalls(binder, scope).bind(call);
+    if (special != null) {
+      return special;
+    }
+    String name = OPERATORS.getOrDefault(nameOf(call), nameOf(call));
+    if (SetFunctions.has(name)) {
+      return inSelectList(call, scope);
+    }
+    boolean known = Functions.has(name);
+    if (call.getFunctionQuantifier() != null
+        || call.getOperandList().stream().anyMatch(SqlNodeList.class::isInstance)) {
+      if (!known) {
+        throw OverloadResolver.undefined(name, List.of(), call, null);
+      }
+      throw StatementErrors.at(
+          call,
+          SqlState.WRONG_OBJECT_TYPE,
+          "DISTINCT or ORDER BY is specified, but "
+              + name.toLowerCase(Locale.ROOT)
+              + " is not an aggregate function");
+    }
+    if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
+      return new VariadicCalls(binder).bind(name, call, scope);
+    }
+    if (!known || !isBuiltInSchema(call)) {
+      return notBuiltIn(call, binder.bind(argumentValues(call), scope));
+    }
+    SqlCall arranged =
+        name.equals("TIME_BUCKET")
+            ? TimeBucketCalls.arranged(call)
+            : NamedNotation.positional(call);
+    List<RexNode> arguments =
+        binder.bind(
+            arranged.getOperandList().stream().filter(Objects::nonNull).toList(),
+            CONDITIONAL.contains(name) ? scope.conditional() : scope);
+    return binder
+        .functions()
+        .call(new Call(name.equals("TIME_BUCKET") ? nameOf(arranged) : name, arguments, call));
+  }
+
+  private RexNode aggregate(SqlCall call, Scope scope) {
+    AggregateSyntax syntax = AggregateSyntax.of(call);
+    return syntax.window() == null
+        ? new AggregateBinder(binder, syntax, scope).bind()
+        : new WindowBinder(binder, syntax, scope).bind();
+  }
+
+  /** The arguments without the names of named notation. */
+  private static List<SqlNode> argumentValues(SqlCall call) {
+    return call.getOperandList().stream()
+        .filter(Objects::nonNull)
+        .map(operand ->
+            operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT
+                ? ((SqlCall) operand).<SqlNode>operand(0)
+                : operand)
+        .toList();
+  }
+
+  /** The name of a call's function in upper case, without its schema. */
+  static String nameOf(SqlCall call) {
+    return call.getOperator().getName().toUpperCase(Locale.ROOT);
+  }
+
+  /** Extensions live in any schema, so a built-in function may be qualified by each. */
+  private boolean isBuiltInSchema(SqlCall call) {
+    SqlIdentifier name =
+        call.getOperator() instanceof SqlFunction function ? function.getSqlIdentifier() : null;
+    if (name == null || name.isSimple()) {
+      return true;
+    }
+    PlanningContext context = binder.relations().context();
+    String schema = context.schemaNamed(name.names.get(name.names.size() - 2));
+    return SystemTableDefinitions.SCHEMAS.contains(schema) || context.catalog().hasSchema(schema);
+  }
+
+  /** The name of a type is a cast to it. */
+  private RexNode notBuiltIn(SqlCall call, List<RexNode> arguments) {
+    String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
+    SqlParserPos position = call.getParserPosition();
+    SqlTypeNameSpec type =
+        switch (name) {
+          case "date" -> new SqlBasicTypeNameSpec(SqlTypeName.DATE, position);
+          case "name", "oid", "regclass", "regtype" ->
+              new SqlUserDefinedTypeNameSpec(name, position);
+          case "text", "bool", "int2", "int4", "int8", "float4", "float8", "tsvector" ->
+              TypeNames.resolve(
+                  new SqlIdentifier(name, position),
+                  RelDataType.PRECISION_NOT_SPECIFIED,
+                  RelDataType.SCALE_NOT_SPECIFIED,
+                  position);
+          default -> null;
+        };
+    if (type != null && arguments.size() == 1) {
+      return binder.casts().cast(arguments.getFirst(), type, false, call);
+    }
+    String replacement = TypeResolver.replacement(name);
+    if (replacement != null) {
+      throw StatementErrors.unsupported(call, name + " is not supported", replacement);
+    }
+    if (!(call.getOperator() instanceof SqlFunction)) {
+      throw StatementErrors.unsupported(
+          call, "the operator " + nameOf(call) + " is not supported", null);
+    }
+    throw OverloadResolver.undefined(
+        nameOf(call), arguments, call, NameSuggestions.hint(name, BuiltInNames.all()));
+  }
+
+  /** A set-returning function in an expression: the query repeats its row for each element. */
+  private RexNode inSelectList(SqlCall call, Scope scope) {
+    scope.clause().requireSetFunctions(call);
+    SetFunctions.Result result = new SetFunctions(binder).bind(call, scope);
+    RelDataType type =
+        make.type(Objects.requireNonNull(result.array().getType().getComponentType()), true);
+    RexNode element =
+        scope
+            .level()
+            .arrays()
+            .computeIfAbsent(result.array(), _ -> binder.algebra().newColumn(type));
+    List<RexNode> columns = result.columns().apply(element);
+    return columns.size() == 1 ? columns.getFirst() : binder.rows().row(result.names(), columns);
+  }
+}

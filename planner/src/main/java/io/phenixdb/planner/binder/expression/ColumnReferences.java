@@ -1,0 +1,316 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Column;
+import io.phenixdb.planner.binder.scope.NameRecorder;
+import io.phenixdb.planner.binder.scope.Namespace;
+import io.phenixdb.planner.binder.scope.Origin;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.binder.value.Call;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.Functions;
+import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.lookup.NameSuggestions;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.rewrite.tiering.TierRules;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierPolicy;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the names in expressions. Confined to one statement. */
+public final class ColumnReferences {
+  /** Functions that are called without parentheses. */
+  private static final Set<String> NILADIC =
+      Set.of(
+          "CURRENT_CATALOG",
+          "CURRENT_DATE",
+          "CURRENT_ROLE",
+          "CURRENT_SCHEMA",
+          "CURRENT_TIME",
+          "CURRENT_TIMESTAMP",
+          "CURRENT_USER",
+          "LOCALTIME",
+          "LOCALTIMESTAMP",
+          "SESSION_USER",
+          "SYSTEM_USER",
+          "USER");
+
+  private static final String TABLE_OID = "tableoid";
+
+  /** A database, a schema and a table. */
+  private static final int MAX_QUALIFIER_PARTS = 3;
+
+  private final Functions functions;
+  private final Expressions make;
+  private final Rows rows;
+
+  private final BiFunction<SqlNode, Scope, RexNode> expressions;
+  private final NameRecorder recorder;
+
+  /**
+   * Names for a statement.
+   *
+   * @param expressions binds an expression
+   */
+  ColumnReferences(Functions functions, BiFunction<SqlNode, Scope, RexNode> expressions) {
+    this.expressions = expressions;
+    this.functions = functions;
+    this.recorder = new NameRecorder(functions::context);
+    this.make = functions.make();
+    this.rows = new Rows(functions.coercion());
+  }
+
+  /** Notes what the names of a definition mean. */
+  public NameRecorder recorder() {
+    return recorder;
+  }
+
+  /** The value of a name: a column, a field of one, a whole row or a function without arguments. */
+  RexNode resolve(SqlIdentifier name, Scope scope) {
+    return column(name, scope).value();
+  }
+
+  /** The same with its origin. */
+  public Column column(SqlIdentifier name, Scope scope) {
+    if (name.isStar()) {
+      return new Column("", wholeRow(source(name, scope)));
+    }
+    Column column = name.isSimple() ? simple(name, scope) : qualified(name, scope);
+    if (column.constant() != null) {
+      return new Column(column.name(), column.constant());
+    }
+    scope.noteUse(column.value(), name);
+    boolean tupleId =
+        column.name().equals(HiddenColumns.ROW_ID)
+            && name.names.getLast().equals(HiddenColumns.CTID);
+    if (tupleId && isOfForeignTable(column)) {
+      // Its row ids mean nothing to another statement.
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_COLUMN, "a foreign table has no column ctid");
+    }
+    return tupleId
+        ? new Column(
+            HiddenColumns.CTID,
+            functions.coercion().convert(column.value(), make.types().of(PostgresType.TID, false)))
+        : column;
+  }
+
+  private boolean isOfForeignTable(Column column) {
+    return column.origin() instanceof Origin origin
+        && functions.context().catalog().table(new QualifiedName(origin.schema(), origin.table()))
+            instanceof TableDefinition table
+        && table.isForeign();
+  }
+
+  private Column simple(SqlIdentifier name, Scope scope) {
+    String text = name.getSimple();
+    String function = text.toUpperCase(Locale.ROOT);
+    if (NILADIC.contains(function) && !name.isComponentQuoted(0)) {
+      return new Column(text, functions.call(new Call(function, List.of(), name)));
+    }
+    Column column = unqualified(name, scope);
+    if (column != null) {
+      recorder.noteColumns(name, List.of(column), scope);
+      return column;
+    }
+    Source source = scope.source(name.names, name);
+    if (source != null) {
+      return source.scalar() ? source.columns().getFirst() : new Column(text, wholeRow(source));
+    }
+    if (text.matches("\\$\\d+")) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_PARAMETER,
+          "there is no parameter " + text + " outside of PREPARE; write ?");
+    }
+    throw undefined(name, "\"" + text + "\"", scope.visibleColumns());
+  }
+
+  /** The OID of the table or partition that a row is in; null for an item that is no table. */
+  private @Nullable Column tableOid(Source source) {
+    if (!(source.table() instanceof TableDefinition table)) {
+      return null;
+    }
+    RexNode oid =
+        table.partitioning() == null
+            ? make.integer(ObjectIds.of(table.id()))
+            : expressions.apply(
+                StoredExpression.overPartitionKeys(
+                    table,
+                    StoredSql.expression(new PartitionConditions(table).objectId(table.id()))),
+                Scope.root()
+                    .with((name, _) -> name.isSimple() ? source.stored(name.getSimple()) : null));
+    RexNode value = functions.coercion().convert(oid, DataType.BIGINT);
+    return new Column(TABLE_OID, source.optional() ? make.when(isPresent(source), value) : value);
+  }
+
+  private @Nullable Column unqualified(SqlIdentifier name, Scope start) {
+    for (Scope scope = start; scope != null; scope = scope.parent()) {
+      Column column =
+          name.isSimple() ? Namespace.find(scope.names().columns(), name.getSimple(), name) : null;
+      if (column == null && name.isSimple() && name.getSimple().equals(TABLE_OID)) {
+        column =
+            Namespace.find(
+                scope.names().sources().stream()
+                    .flatMap(source -> Stream.ofNullable(tableOid(source)))
+                    .toList(),
+                TABLE_OID,
+                name);
+      }
+      RexNode other =
+          column != null && scope.clause() == Clause.AGGREGATE
+              ? null
+              : scope.fallback().find(name, column);
+      if (other != null || column != null) {
+        return other == null ? column : new Column(name.names.getLast(), other);
+      }
+    }
+    return null;
+  }
+
+  private Column qualified(SqlIdentifier name, Scope scope) {
+    List<String> parts = name.names;
+    for (int length = Math.min(MAX_QUALIFIER_PARTS, parts.size() - 1); length > 0; length--) {
+      Source source = scope.source(parts.subList(0, length), name);
+      if (source != null) {
+        Column column = Namespace.find(source.columns(), parts.get(length), name);
+        if (column == null) {
+          column =
+              parts.get(length).equals(TABLE_OID)
+                  ? tableOid(source)
+                  : tierCondition(source, parts.get(length));
+        }
+        if (column == null) {
+          throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
+        }
+        return fields(column, name, length, scope);
+      }
+    }
+    Column parameter = unqualified(name, scope);
+    if (parameter != null) {
+      return parameter;
+    }
+    Column row = unqualified(name.getComponent(0), scope);
+    if (row == null || Rows.names(row.value()).isEmpty()) {
+      throw missingTable(name);
+    }
+    return fields(row, name, 0, scope);
+  }
+
+  /** The fields that follow the part of a name that is a column. */
+  private Column fields(Column column, SqlIdentifier name, int part, Scope scope) {
+    recorder.noteColumn(name, part, column, scope.names());
+    Column value = column;
+    for (int i = part + 1; i < name.names.size(); i++) {
+      value = new Column(name.names.get(i), field(value.value(), name, i, name));
+    }
+    return value;
+  }
+
+  /** The field of a row that a part of a name stands for. */
+  RexNode field(RexNode row, SqlIdentifier name, int part, SqlNode place) {
+    recorder.noteField(name, part, Expressions.typeOf(row));
+    return rows.field(row, name.names.get(part), place);
+  }
+
+  /** The condition of a tier policy, which {@link TierRules} reads as a column; else null. */
+  private @Nullable Column tierCondition(Source source, String name) {
+    for (TierPolicy policy :
+        source.table() == null
+            ? List.<TierPolicy>of()
+            : functions.context().catalog().tierPoliciesOf(source.table().id())) {
+      if (name.equals(TierRules.column(policy)) && policy.condition() instanceof String sql) {
+        return new Column(
+            name,
+            expressions.apply(
+                StoredExpression.of(policy.tableId(), sql),
+                Scope.root().with(Namespace.of(source))));
+      }
+    }
+    return null;
+  }
+
+  private static DatabaseException undefined(
+      SqlIdentifier name, String shown, List<Column> candidates) {
+    return StatementErrors.at(
+        name,
+        SqlState.UNDEFINED_COLUMN,
+        "column " + shown + " does not exist",
+        NameSuggestions.hint(
+            name.names.getLast(),
+            candidates.stream().filter(column -> !column.isHidden()).map(Column::name).toList()));
+  }
+
+  private static DatabaseException missingTable(SqlIdentifier name) {
+    return StatementErrors.at(
+        name,
+        SqlState.UNDEFINED_TABLE,
+        "missing FROM-clause entry for table \"" + name.names.get(name.names.size() - 2) + "\"");
+  }
+
+  /** The columns of {@code *} or {@code t.*}. */
+  public List<Column> star(SqlIdentifier name, Scope scope) {
+    List<Column> columns =
+        name.names.size() > 1
+            ? source(name, scope).visible()
+            : scope.names().columns().stream().filter(column -> !column.isHidden()).toList();
+    if (name.names.size() == 1 && scope.names().sources().isEmpty()) {
+      throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "SELECT * needs a FROM clause");
+    }
+    columns.forEach(column -> scope.noteUse(column.value(), name));
+    recorder.noteColumns(name, columns, scope);
+    return columns;
+  }
+
+  private static Source source(SqlIdentifier star, Scope scope) {
+    if (star.names.size() == 1) {
+      throw StatementErrors.at(star, SqlState.SYNTAX_ERROR, "* is not allowed here");
+    }
+    Source source = scope.source(star.names.subList(0, star.names.size() - 1), star);
+    if (source == null) {
+      throw missingTable(star);
+    }
+    return source;
+  }
+
+  /** The row is NULL where an outer join found none. */
+  private RexNode wholeRow(Source source) {
+    List<Column> columns = source.visible();
+    RexNode row =
+        rows.row(
+            columns.stream().map(Column::name).toList(),
+            columns.stream().map(Column::value).toList());
+    return source.optional() ? make.when(isPresent(source), row) : row;
+  }
+
+  private RexNode isPresent(Source source) {
+    List<Column> witnesses =
+        source.columns().stream()
+            .filter(column -> source.table() == null || column.name().equals(HiddenColumns.ROW_ID))
+            .toList();
+    return make.or(
+        witnesses.stream()
+            .map(column -> make.test(SqlStdOperatorTable.IS_NOT_NULL, column.value()))
+            .toList());
+  }
+}

@@ -1,0 +1,137 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.parser.datetime.IntervalText;
+import io.phenixdb.parser.expression.IntervalLiterals;
+import io.phenixdb.planner.binder.value.Coercion;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.util.UUID;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
+import org.apache.calcite.sql.SqlBinaryStringLiteral;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlIntervalLiteral;
+import org.apache.calcite.sql.SqlIntervalQualifier;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlUnknownLiteral;
+import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.util.BitString;
+
+/** Binds literals. Confined to one statement. */
+final class LiteralBinder {
+  private static final int MAX_DATETIME_CHARACTERS = 1_000;
+
+  private final Coercion coercion;
+  private final Expressions make;
+
+  LiteralBinder(Coercion coercion) {
+    this.coercion = coercion;
+    this.make = coercion.make();
+  }
+
+  RexNode bind(SqlLiteral literal) {
+    return switch (literal) {
+      case SqlCharStringLiteral text -> Untyped.literal(make, text.getValueAs(String.class), text);
+      case SqlNumericLiteral number when number.isExact() ->
+          coercion.literals().number(number.getValueAs(BigDecimal.class), number.isInteger());
+      case SqlNumericLiteral number when coercion.dialect().isPostgres() ->
+          coercion.literals().number(number.getValueAs(BigDecimal.class), false);
+      case SqlNumericLiteral number ->
+          read(number.getValueAs(BigDecimal.class).toString(), DataType.DOUBLE, number);
+      case SqlIntervalLiteral interval ->
+          coercion
+              .literals()
+              .interval(IntervalLiterals.value(interval), interval.getTypeName().isYearMonth());
+      case SqlUnknownLiteral typed -> tagged(typed);
+      case SqlAbstractDateTimeLiteral moment ->
+          read(
+              moment.toFormattedString(),
+              TypeMapping.dataType(make.types().createSqlType(moment.getTypeName())),
+              moment);
+      case SqlBinaryStringLiteral bytes -> binary(bytes);
+      default -> other(literal);
+    };
+  }
+
+  private RexNode other(SqlLiteral literal) {
+    return switch (literal.getValue()) {
+      case null ->
+          make.nullOf(
+              literal.getTypeName() == SqlTypeName.BOOLEAN ? DataType.BOOLEAN : DataType.NULL);
+      case Boolean truth -> make.truth(truth);
+      case Enum<?> symbol -> make.text(symbol.name());
+      case UUID uuid -> read(uuid.toString(), DataType.UUID, literal);
+      default ->
+          throw StatementErrors.unsupported(
+              literal, "the literal " + literal + " is not supported", null);
+    };
+  }
+
+  private RexNode binary(SqlBinaryStringLiteral literal) {
+    BitString bits = literal.getValueAs(BitString.class);
+    if (bits.getBitCount() % Byte.SIZE != 0) {
+      throw StatementErrors.at(
+          literal,
+          SqlState.INVALID_TEXT_REPRESENTATION,
+          "a binary literal needs an even number of hexadecimal digits");
+    }
+    return make.builder().makeConstant(bits.getAsByteArray(), make.type(DataType.VARBINARY, false));
+  }
+
+  /** A string after the name of its type. */
+  private RexNode tagged(SqlUnknownLiteral literal) {
+    if (literal.getValue().length() > MAX_DATETIME_CHARACTERS) {
+      throw StatementErrors.at(
+          literal,
+          SqlState.INVALID_DATETIME_FORMAT,
+          "a "
+              + literal.tag
+              + " literal is longer than the limit of "
+              + MAX_DATETIME_CHARACTERS
+              + " characters");
+    }
+    if (literal.tag.equals("INTERVAL")) {
+      return coercion.literals().interval(literal.getValue(), literal, false);
+    }
+    DataType type =
+        switch (literal.tag) {
+          case "DATE" -> DataType.DATE;
+          case "TIME" -> DataType.TIME;
+          case "TIME WITH TIME ZONE", "TIME WITH LOCAL TIME ZONE" -> DataType.TIMETZ;
+          case "TIMESTAMP", "DATETIME" -> DataType.TIMESTAMP;
+          case "TIMESTAMP WITH TIME ZONE", "TIMESTAMP WITH LOCAL TIME ZONE" ->
+              DataType.TIMESTAMP_TZ;
+          case "UUID" -> DataType.UUID;
+          default ->
+              throw StatementErrors.unsupported(
+                  literal, "a literal of type " + literal.tag + " is not supported", null);
+        };
+    return read(literal.getValue(), type, literal);
+  }
+
+  private RexNode read(String text, DataType type, SqlNode place) {
+    return coercion.convert(Untyped.literal(make, text, place), type);
+  }
+
+  /** A literal with months and with days or time. */
+  RexNode sum(SqlCall sum) {
+    IntervalText months = IntervalLiterals.value(sum.operand(0));
+    IntervalText rest = IntervalLiterals.value(sum.operand(1));
+    return coercion
+        .literals()
+        .interval(new IntervalText(months.months(), rest.days(), rest.micros()), false);
+  }
+
+  /** The name of a field, as in {@code EXTRACT(YEAR FROM x)}. */
+  RexNode unit(SqlIntervalQualifier unit) {
+    return make.text(unit.timeFrameName == null ? unit.getUnit().name() : unit.timeFrameName);
+  }
+}

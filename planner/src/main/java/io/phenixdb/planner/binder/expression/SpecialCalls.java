@@ -1,0 +1,194 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.parser.expression.MatchFunction;
+import io.phenixdb.parser.vector.DistanceFunction;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.binder.value.Call;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.logical.operator.ProbabilityCall;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.rewrite.routine.InterpretedCall;
+import io.phenixdb.planner.rewrite.tiering.TierRules;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.QueryMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.avatica.util.TimeUnit;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlIntervalQualifier;
+import org.apache.calcite.sql.SqlJdbcDataTypeName;
+import org.apache.calcite.sql.SqlJdbcFunctionCall;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlDatetimeSubtractionOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the functions that have a syntax of their own. Used for one call. */
+final class SpecialCalls {
+  /** The operands of MATCH before its columns: the query, whether typos count, and synonyms. */
+  private static final int MATCH_OPTIONS = 3;
+
+  private static final Map<String, String> JDBC_NAMES =
+      Map.ofEntries(
+          Map.entry("CHAR", "CHR"),
+          Map.entry("CONCAT", "||"),
+          Map.entry("CURDATE", "CURRENT_DATE"),
+          Map.entry("CURTIME", "LOCALTIME"),
+          Map.entry("DATABASE", "CURRENT_CATALOG"),
+          Map.entry("IFNULL", "COALESCE"),
+          Map.entry("INSERT", "OVERLAY"),
+          Map.entry("LCASE", "LOWER"),
+          Map.entry("LOCATE", "POSITION"),
+          Map.entry("LOG", "LN"),
+          Map.entry("UCASE", "UPPER"));
+
+  private final ExpressionBinder binder;
+  private final Expressions make;
+  private final Scope scope;
+
+  SpecialCalls(ExpressionBinder binder, Scope scope) {
+    this.binder = binder;
+    this.make = binder.make();
+    this.scope = scope;
+  }
+
+  /** The bound call, or null if it is an ordinary one. */
+  @Nullable RexNode bind(SqlCall call) {
+    return switch (call.getOperator()) {
+      case MatchFunction match ->
+          score(call, match == MatchFunction.BOOLEAN ? QueryMode.BOOLEAN : QueryMode.NATURAL);
+      case DistanceFunction distance ->
+          binder.functions().call(new Call(distance.metric() + "_DISTANCE", arguments(call), call));
+      case ProbabilityCall edge ->
+          make.call(
+              SessionFunction.EDGE_PROBABILITY,
+              make.type(DataType.DOUBLE, true),
+              List.of(
+                  bigint(edge.graphId()),
+                  bigint(edge.edgeTable()),
+                  binder.value(call.operand(0), scope)));
+      case InterpretedCall own ->
+          make.call(own.function(), make.type(own.type(), true), arguments(call));
+      case SqlJdbcFunctionCall escape -> jdbc(escape, call);
+      case SqlDatetimeSubtractionOperator _ -> difference(call);
+      default -> byName(call);
+    };
+  }
+
+  private @Nullable RexNode byName(SqlCall call) {
+    return switch (CallBinder.nameOf(call)) {
+      case "TIER_OF", "TIER_REASON", "LAST_READ", "LAST_WRITTEN", "SHARD_OF" -> rowFact(call);
+      case "JSON_OBJECT", "JSON_ARRAY", "JSON_VALUE", "JSON_QUERY", "JSON_EXISTS" ->
+          new JsonSyntax(binder, scope).bind(call);
+      case "JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD" ->
+          new DomainChecks(binder, call, false)
+              .checked(
+                  binder.functions().call(new Call(CallBinder.nameOf(call), arguments(call), call)),
+                  0);
+      case "HYBRID_RANK" ->
+          throw StatementErrors.at(
+              call,
+              SqlState.SYNTAX_ERROR,
+              "HYBRID_RANK is only allowed in the select list and in ORDER BY",
+              "give it a name in a subquery, and use that");
+      default -> null;
+    };
+  }
+
+  private List<RexNode> arguments(SqlCall call) {
+    return binder.bind(call.getOperandList(), scope);
+  }
+
+  private RexNode bigint(long value) {
+    return make.builder().makeConstant(value, make.type(DataType.BIGINT, false));
+  }
+
+  private RexNode score(SqlCall call, QueryMode mode) {
+    List<RexNode> given = arguments(call);
+    List<RexNode> operands =
+        new ArrayList<>(List.of(bigint(SearchFunction.NO_INDEX), make.text(mode.name())));
+    for (int i = 0; i < given.size(); i++) {
+      /* The columns stay bare, so that their index is found. */
+      operands.add(
+          i >= MATCH_OPTIONS || i == 1
+              ? binder.coercion().resolved(given.get(i))
+              : binder.coercion().convert(given.get(i), DataType.VARCHAR));
+    }
+    return make.call(SearchFunction.MATCH_SCORE, make.type(DataType.DOUBLE, false), operands);
+  }
+
+  /** {@code {fn name(...)}}: most functions have the same name without the escape. */
+  private RexNode jdbc(SqlJdbcFunctionCall escape, SqlCall call) {
+    String name = escape.getName().replaceAll("^\\{fn |\\s*}$", "").toUpperCase(Locale.ROOT);
+    if (name.equals("CONVERT")) {
+      SqlNode type =
+          call.operand(1) instanceof SqlLiteral symbol
+              ? symbol
+                  .symbolValue(SqlJdbcDataTypeName.class)
+                  .createDataType(call.getParserPosition())
+              : call.operand(1);
+      return binder.bind(
+          SqlStdOperatorTable.CAST.createCall(call.getParserPosition(), call.operand(0), type),
+          scope);
+    }
+    List<RexNode> arguments = new ArrayList<>(arguments(call));
+    if (name.equals("INSERT") && arguments.size() > 1) {
+      arguments.add(1, arguments.removeLast());
+    }
+    return binder.functions().call(new Call(JDBC_NAMES.getOrDefault(name, name), arguments, call));
+  }
+
+  /** {@code (a - b) DAY}: the standard's difference as an interval with these fields. */
+  private RexNode difference(SqlCall call) {
+    SqlIntervalQualifier fields = call.operand(2);
+    RexNode later = binder.bind(call.<SqlNode>operand(0), scope);
+    RexNode earlier = binder.bind(call.<SqlNode>operand(1), scope);
+    TimeUnit last = Objects.requireNonNullElse(fields.getEndUnit(), fields.getStartUnit());
+    RexNode unit = make.text(last == TimeUnit.SECOND ? "MICROSECOND" : last.name());
+    return binder.call(
+        "INTERVAL", call, binder.call("TIMESTAMPDIFF", call, unit, earlier, later), unit);
+  }
+
+  /** What storage knows about a row of a base table. */
+  private RexNode rowFact(SqlCall call) {
+    String function = CallBinder.nameOf(call);
+    SqlIdentifier alias =
+        call.operandCount() == 1 && call.operand(0) instanceof SqlIdentifier name ? name : null;
+    Source source = alias == null ? null : scope.source(alias.names, alias);
+    if (alias == null || source == null || source.table() == null) {
+      SqlState state =
+          alias == null
+              ? SqlState.SYNTAX_ERROR
+              : source == null ? SqlState.UNDEFINED_TABLE : SqlState.WRONG_OBJECT_TYPE;
+      throw StatementErrors.at(call, state, function + " takes the name of a base table in FROM");
+    }
+    SqlParserPos position = call.getParserPosition();
+    return binder.bind(
+        switch (function) {
+          case "TIER_OF" -> alias.plus(HiddenColumns.TIER, position);
+          case "SHARD_OF" -> Trees.call("$SHARD_OF", alias.plus(HiddenColumns.ROW_ID, position));
+          case "LAST_READ" -> alias.plus(HiddenColumns.LAST_READ, position);
+          case "LAST_WRITTEN" -> alias.plus(HiddenColumns.WRITTEN, position);
+          default ->
+              new TierRules(
+                      source.table(),
+                      binder.relations().context().catalog().tierPolicies(),
+                      source.alias())
+                  .reason();
+        },
+        scope);
+  }
+}

@@ -1,0 +1,188 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.type.ExtendedTypeNameSpec;
+import io.phenixdb.parser.type.IntervalTypeNameSpec;
+import io.phenixdb.parser.type.JsonTypeNameSpec;
+import io.phenixdb.parser.type.SearchTypeNameSpec;
+import io.phenixdb.parser.type.VectorTypeNameSpec;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.syntax.ResolvedTypeName;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.IntervalRange;
+import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Locale;
+import java.util.Objects;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.sql.SqlBasicTypeNameSpec;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.type.SqlTypeName;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the names of types. Stateless. */
+public final class TypeResolver {
+  private static final int MAX_SECOND_DIGITS = 6;
+
+  private TypeResolver() {}
+
+  /** The type of a name; 42704 if there is none. */
+  public static RelDataType resolve(
+      SqlTypeNameSpec name, Expressions make, PlanningContext context) {
+    return switch (name) {
+      case SqlCollectionTypeNameSpec array ->
+          make.arrayOf(resolve(array.getElementTypeName(), make, context));
+      case JsonTypeNameSpec json ->
+          make.type(json.isOrdered() ? DataType.JSONB : DataType.JSON, false);
+      case IntervalTypeNameSpec interval when interval.isPlain() ->
+          make.type(interval(interval), false);
+      case IntervalTypeNameSpec interval ->
+          make.types().createSqlIntervalType(interval.qualifier());
+      case VectorTypeNameSpec vector
+          when vector.dimension() == VectorTypeNameSpec.UNSPECIFIED_DIMENSION ->
+          make.type(
+              switch (vector.element()) {
+                case FLOAT32, INT8 -> DataType.OPEN_VECTOR;
+                case FLOAT16 -> DataType.OPEN_HALFVEC;
+                case BINARY -> DataType.VARBIT;
+              },
+              false);
+      case VectorTypeNameSpec vector ->
+          make.types().createVectorType(vector.dimension(), vector.element());
+      case SearchTypeNameSpec search ->
+          make.type(search.isQuery() ? DataType.TSQUERY : DataType.TSVECTOR, false);
+      case ResolvedTypeName resolved -> make.type(resolved.type(), false);
+      case SqlBasicTypeNameSpec basic -> make.type(basic(basic, make.types()), false);
+      case ExtendedTypeNameSpec extended -> make.type(sized(extended), false);
+
+      case SqlUserDefinedTypeNameSpec _ -> named(name.getTypeName(), make, context);
+      default -> throw unsupported(name);
+    };
+  }
+
+  /** The type that holds an interval with the fields and the digits of a name. */
+  static DataType interval(IntervalTypeNameSpec name) {
+    IntervalRange range =
+        name.isPlain()
+            ? IntervalRange.ALL
+            : IntervalRange.valueOf(name.qualifier().timeUnitRange.name());
+    return DataType.interval(
+        range,
+        name.digits() < 0
+            ? DataType.INTERVAL.precision()
+            : Math.min(name.digits(), MAX_SECOND_DIGITS));
+  }
+
+  private static DataType sized(ExtendedTypeNameSpec name) {
+    ExtendedKind kind =
+        ExtendedKind.valueOf(name.getTypeName().getSimple().toUpperCase(Locale.ROOT));
+    if (name.length() == 0) {
+      throw StatementErrors.at(
+          name.getParserPos(),
+          SqlState.INVALID_ARGUMENT,
+          "the length of type " + kind + " must be at least 1",
+          null);
+    }
+    return name.length() < 0 ? DataType.of(kind) : DataType.of(kind, name.length(), 0);
+  }
+
+  private static DataType basic(SqlBasicTypeNameSpec name, PhenixTypeFactory types) {
+    SqlTypeName type = Objects.requireNonNull(SqlTypeName.get(name.getTypeName().getSimple()));
+    boolean sized = name.getPrecision() != RelDataType.PRECISION_NOT_SPECIFIED;
+    if (type == SqlTypeName.DECIMAL) {
+      int scale = name.getScale() == RelDataType.SCALE_NOT_SPECIFIED ? 0 : name.getScale();
+      return sized ? DataType.numeric(name.getPrecision(), scale) : DataType.NUMERIC;
+    }
+    if (type == SqlTypeName.TIME_TZ || type == SqlTypeName.TIME_WITH_LOCAL_TIME_ZONE) {
+      return sized
+          ? DataType.of(ExtendedKind.TIMETZ, Math.min(name.getPrecision(), MAX_SECOND_DIGITS), 0)
+          : DataType.TIMETZ;
+    }
+    if (sized && name.getPrecision() == 0 && SqlTypeName.STRING_TYPES.contains(type)) {
+      throw StatementErrors.at(
+          name.getParserPos(),
+          SqlState.INVALID_ARGUMENT,
+          "the length of type " + type + " must be at least 1",
+          null);
+    }
+    return TypeMapping.dataType(
+        sized && type.allowsPrec()
+            ? types.createSqlType(type, name.getPrecision())
+            : types.createSqlType(type));
+  }
+
+  private static RelDataType named(SqlIdentifier name, Expressions make, PlanningContext context) {
+    TypeDefinition defined = context.findType(name.names);
+    RelDataType type =
+        defined != null ? make.type(defined.type(), false) : make.types().named(name.names);
+    if (type != null) {
+      context.note(names -> {
+        if (defined != null) {
+          names.types.put(name.names, defined);
+        } else {
+          names.use(Reference.toBuiltIn(name.names.getLast()));
+        }
+      });
+      return type;
+    }
+    if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
+      context.note(names -> names.types.put(name.names, table));
+      return make.type(
+          DataType.of(
+              new RowType(
+                  table.id(),
+                  table.name().name(),
+                  Identifiers.text(table.name().schema())
+                      + "."
+                      + Identifiers.text(table.name().name()),
+                  DeclaredType.Row.of(table).asValue().fields())),
+          false);
+    }
+    String replacement = replacement(name.names.getLast());
+    throw replacement != null
+        ? StatementErrors.unsupported(name, name.names.getLast() + " is not supported", replacement)
+        : StatementErrors.at(
+            name,
+            SqlState.UNDEFINED_OBJECT,
+            "type \"" + String.join(".", name.names) + "\" does not exist");
+  }
+
+  /** What to use in place of a type of PostgreSQL that is missing; null for any other name. */
+  static @Nullable String replacement(String type) {
+    return switch (type) {
+      case "macaddr8", "xml" -> "use VARCHAR";
+      case "money" -> "use NUMERIC(19, 2)";
+      case "int4multirange",
+          "int8multirange",
+          "nummultirange",
+          "datemultirange",
+          "tsmultirange",
+          "tstzmultirange" ->
+          "use an array of ranges";
+      case "ts_rewrite" -> "combine queries with ||, && and !!";
+      case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
+      default -> null;
+    };
+  }
+
+  private static DatabaseException unsupported(SqlTypeNameSpec name) {
+    return StatementErrors.at(
+        name.getParserPos(),
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "the type " + name.getTypeName() + " is not supported",
+        null);
+  }
+}

@@ -1,0 +1,388 @@
+package io.phenixdb.planner.binder.expression;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.binder.scope.Algebra;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds the calls of user-defined functions. One that is a single SQL query is inlined. The body
+ * has a scope of its own, in which the parameters stand for the bound arguments. Confined to one
+ * statement.
+ */
+public final class UserFunctions {
+  private static final int MAX_DEPTH = 40;
+
+  /** The calls that one call in the statement may lead to. */
+  private static final int MAX_EXPANSIONS = 1_000;
+
+  /** A larger argument is computed once, however often the body names it. */
+  private static final int MAX_REPEATED_NODES = 30;
+
+  private final ExpressionBinder binder;
+  private final Expressions make;
+  private final Algebra algebra;
+  private boolean inlining = true;
+  private int depth;
+  private int expansions;
+
+  UserFunctions(ExpressionBinder binder) {
+    this.binder = binder;
+    this.make = binder.make();
+    this.algebra = binder.algebra();
+  }
+
+  /** Without inlining, a call has its declared result type and the body is not read. */
+  public void setInlining(boolean wanted) {
+    inlining = wanted;
+  }
+
+  /** The user-defined function that a call means, or null. */
+  public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
+    List<FunctionDefinition> candidates =
+        UserFunctionNames.candidates(call, binder.relations().context());
+    return candidates.isEmpty()
+        ? null
+        : binder
+            .relations()
+            .interpreted()
+            .choose(candidates, call, argument -> typeOf(argument, scope));
+  }
+
+  /** Whether a call names an aggregate that a user has created. */
+  boolean isAggregate(SqlCall call) {
+    return UserFunctionNames.candidates(call, binder.relations().context()).stream()
+        .anyMatch(each -> each.traits().aggregate() != null);
+  }
+
+  /** The aggregate that a call means; 42883 if none takes its arguments. */
+  FunctionDefinition aggregate(SqlCall call, Scope scope) {
+    List<FunctionDefinition> candidates =
+        UserFunctionNames.candidates(call, binder.relations().context()).stream()
+            .filter(each -> each.traits().aggregate() != null)
+            .toList();
+    return binder
+        .relations()
+        .interpreted()
+        .choose(candidates, call, argument -> typeOf(argument, scope));
+  }
+
+  private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
+    RexNode value = binder.relations().describing(() -> binder.bind(argument, scope));
+    return Expressions.isFlexible(value) ? null : Expressions.typeOf(value);
+  }
+
+  /** The value of a call in an expression. */
+  RexNode value(FunctionDefinition function, SqlCall call, Scope scope) {
+    String result = function.result();
+    if (function.rows()
+        || result == null
+        || !inlining
+        || !InterpretedCalls.isInlined(function)
+        || hasColumnsOfQuery(result)
+        || isComposite(result)) {
+      return binder.bind(binder.relations().interpreted().value(function, call), scope);
+    }
+    int before = make.volatileCalls();
+    RexNode inlined = inlined(function, result, call, scope);
+    // A subquery that reads no column would run once for all rows.
+    return make.volatileCalls() > before
+            && RexUtil.SubQueryFinder.find(inlined) instanceof RexSubQuery query
+            && !algebra.isCorrelated(query.rel)
+            && isVolatile(function, call, scope)
+        ? binder.bind(binder.relations().interpreted().value(function, call), scope)
+        : inlined;
+  }
+
+  private boolean isVolatile(FunctionDefinition function, SqlCall call, Scope scope) {
+    return function.isVolatile()
+        || !arguments(function, call, scope).stream().allMatch(RexUtil::isDeterministic);
+  }
+
+  private RexNode inlined(FunctionDefinition function, String result, SqlCall call, Scope scope) {
+    List<RexNode> arguments = arguments(function, call, scope);
+    return inside(
+        function,
+        () -> {
+          if (arguments.stream().allMatch(UserFunctions::mayRepeat)) {
+            return valueOf(function, result, arguments, call);
+          }
+          Relation computed = algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
+          return RexSubQuery.scalar(
+              algebra.project(
+                  computed, List.of(valueOf(function, result, computed.columns(), call)), null));
+        });
+  }
+
+  private RexNode valueOf(
+      FunctionDefinition function, String type, List<RexNode> arguments, SqlCall call) {
+    SqlNode body = body(function);
+    Scope scope = parameters(function, arguments);
+    SqlNode expression = onlyExpression(body);
+    RexNode value =
+        expression != null
+            ? binder.bind(expression, scope)
+            : binder.bind((SqlNode) firstRow(body), scope);
+    RexNode typed = cast(value, type, call);
+    return function.strict() && !arguments.isEmpty()
+        ? make.when(areKnown(arguments), typed)
+        : typed;
+  }
+
+  /** The rows of a call in FROM. */
+  public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
+    if (!inlining || !InterpretedCalls.isInlined(function)) {
+      return binder.query(binder.relations().interpreted().rows(function, call), scope);
+    }
+    List<RexNode> arguments = arguments(function, call, scope);
+    return inside(
+        function,
+        () -> {
+          boolean repeats = arguments.stream().allMatch(UserFunctions::mayRepeat);
+          Relation computed =
+              repeats ? null : algebra.relation(algebra.project(algebra.oneRow(), arguments, null));
+          List<RexNode> values = computed == null ? arguments : computed.columns();
+          SqlNode body = body(function);
+          BoundQuery query =
+              binder.query(function.rows() ? body : firstRow(body), parameters(function, values));
+          Relation rows = algebra.relation(query.rel());
+          List<RexNode> columns = new ArrayList<>(rows.columns());
+          List<String> names = new ArrayList<>(query.names());
+          if (!function.columns().isEmpty() && function.columns().size() != columns.size()) {
+            throw StatementErrors.at(
+                call,
+                SqlState.INVALID_OBJECT_DEFINITION,
+                "function "
+                    + function.name().name()
+                    + " declares "
+                    + function.columns().size()
+                    + " columns, but its query has "
+                    + columns.size());
+          }
+          for (int i = 0; i < function.columns().size(); i++) {
+            columns.set(i, cast(columns.get(i), function.columns().get(i).type(), call));
+            names.set(i, function.columns().get(i).name());
+          }
+          boolean oneRowValue =
+              columns.size() == 1 && binder.rows().fields(columns.getFirst()) != null;
+          if (function.result() != null && hasColumnsOfQuery(function.result()) && oneRowValue) {
+            names = Rows.names(columns.getFirst());
+            columns = Objects.requireNonNull(binder.rows().fields(columns.getFirst()));
+          } else if (function.result() != null && !hasColumnsOfQuery(function.result())) {
+            RexNode result =
+                cast(
+                    oneRowValue || !isComposite(function.result())
+                        ? columns.getFirst()
+                        : binder.rows().row(List.copyOf(columns)),
+                    function.result(),
+                    call);
+            List<RexNode> fields = binder.rows().fields(result);
+            columns = fields == null ? List.of(result) : fields;
+            names = fields == null ? List.of(function.name().name()) : Rows.names(result);
+          }
+          Relation all =
+              computed == null
+                  ? rows
+                  : algebra.join(computed, rows, JoinRelType.INNER, make.truth(true));
+          return new BoundQuery(
+              algebra.project(
+                  function.strict() ? algebra.filter(all, areKnown(values)) : all, columns, names),
+              names.stream().map(BoundQuery.Output::new).toList());
+        });
+  }
+
+  /** Whether a result type leaves the columns of the function's query as they are. */
+  private boolean hasColumnsOfQuery(String type) {
+    PlanningContext context = binder.relations().context();
+    List<String> names = Identifiers.folded(type);
+    return names.equals(List.of("record"))
+        || context.find(names, context.catalog()::table) != null
+        || context.find(names, context.catalog()::view) != null;
+  }
+
+  private boolean isComposite(String type) {
+    SqlTypeNameSpec name = StoredSql.type(type).getTypeNameSpec();
+    return TypeMapping.dataType(TypeResolver.resolve(name, make, binder.relations().context()))
+            .row()
+        != null;
+  }
+
+  private <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    new AccessCheck(binder.relations().context()).requireFunction(function);
+    expansions = depth == 0 ? 1 : expansions + 1;
+    if (depth == MAX_DEPTH || expansions > MAX_EXPANSIONS) {
+      throw new DatabaseException(
+          SqlState.STATEMENT_TOO_COMPLEX,
+          depth == MAX_DEPTH
+              ? "function " + function.name().name() + " calls itself: write WITH RECURSIVE"
+              : "a call of a function expands to more than the limit of "
+                  + MAX_EXPANSIONS
+                  + " nested calls");
+    }
+    depth++;
+    try {
+      return binder.relations().inside(function, binding);
+    } finally {
+      depth--;
+    }
+  }
+
+  private SqlNode body(FunctionDefinition function) {
+    return binder.relations().prepared(StoredSql.statement(function.body()));
+  }
+
+  /** The item of a body that is {@code SELECT item}, if it needs no query around it. */
+  private static @Nullable SqlNode onlyExpression(SqlNode body) {
+    if (!(body instanceof SqlSelect select)
+        || select.getFrom() != null
+        || select.getWhere() != null
+        || select.getSelectList().size() != 1) {
+      return null;
+    }
+    SqlNode item = SqlUtil.stripAs(select.getSelectList().getFirst());
+    return Calls.anyIn(
+            item,
+            call ->
+                call.getKind() == SqlKind.OVER
+                    || AggregateSyntax.isAggregate(call)
+                    || SetFunctions.has(CallBinder.nameOf(call)))
+        ? null
+        : item;
+  }
+
+  private static SqlNode firstRow(SqlNode query) {
+    SqlParserPos position = query.getParserPosition();
+    SqlNode one = SqlLiteral.createExactNumeric("1", position);
+    return query instanceof SqlOrderBy ordered && ordered.fetch == null
+        ? new SqlOrderBy(position, ordered.query, ordered.orderList, ordered.offset, one)
+        : new SqlOrderBy(position, query, SqlNodeList.EMPTY, null, one);
+  }
+
+  private static Scope parameters(FunctionDefinition function, List<RexNode> arguments) {
+    Map<String, RexNode> byName = new HashMap<>();
+    for (int i = 0; i < arguments.size(); i++) {
+      byName.put(function.parameters().get(i).name(), arguments.get(i));
+      byName.put("$" + (i + 1), arguments.get(i));
+    }
+    return Scope.root()
+        .with((name, _) ->
+            name.isSimple()
+                    || (name.names.size() == 2
+                        && name.names.getFirst().equals(function.name().name()))
+                ? byName.get(name.names.getLast())
+                : null);
+  }
+
+  private static boolean mayRepeat(RexNode argument) {
+    return argument.nodeCount() <= MAX_REPEATED_NODES
+        && RexUtil.isDeterministic(argument)
+        && RexUtil.SubQueryFinder.find(argument) == null;
+  }
+
+  private RexNode areKnown(List<RexNode> values) {
+    return make.and(
+        values.stream().map(value -> make.test(SqlStdOperatorTable.IS_NOT_NULL, value)).toList());
+  }
+
+  /** The arguments in the order and the types of the parameters. */
+  private List<RexNode> arguments(FunctionDefinition function, SqlCall call, Scope scope) {
+    List<FunctionDefinition.Parameter> parameters = function.parameters();
+    Map<Integer, RexNode> given = new HashMap<>();
+    for (int i = 0; i < call.operandCount(); i++) {
+      SqlNode operand = call.operand(i);
+      boolean named = operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
+      int index =
+          named
+              ? parameters.stream()
+                  .map(FunctionDefinition.Parameter::name)
+                  .toList()
+                  .indexOf(((SqlCall) operand).<SqlIdentifier>operand(1).getSimple())
+              : i;
+      if (index < 0
+          || index >= parameters.size()
+          || given.put(
+                  index,
+                  binder.bind(named ? ((SqlCall) operand).<SqlNode>operand(0) : operand, scope))
+              != null) {
+        throw wrongArguments(function, call);
+      }
+    }
+    return binder
+        .relations()
+        .inside(
+            function,
+            () ->
+                IntStream.range(0, parameters.size())
+                    .mapToObj(i -> {
+                      String otherwise = parameters.get(i).defaultSql();
+                      if (!given.containsKey(i) && otherwise == null) {
+                        throw wrongArguments(function, call);
+                      }
+                      RexNode value =
+                          given.containsKey(i)
+                              ? given.get(i)
+                              : binder.bind(
+                                  StoredExpression.of(
+                                      function.id(), Objects.requireNonNull(otherwise)),
+                                  Scope.root());
+                      return cast(value, parameters.get(i).type(), call);
+                    })
+                    .toList());
+  }
+
+  private RexNode cast(RexNode value, String type, SqlNode place) {
+    return binder.casts().cast(value, StoredSql.type(type).getTypeNameSpec(), false, place);
+  }
+
+  private static DatabaseException wrongArguments(FunctionDefinition function, SqlCall call) {
+    return StatementErrors.at(
+        call,
+        SqlState.UNDEFINED_FUNCTION,
+        "the arguments do not fit "
+            + function.name().name()
+            + function.parameters().stream()
+                .map(parameter -> (parameter.name() + " " + parameter.type()).strip())
+                .collect(Collectors.joining(", ", "(", ")")));
+  }
+}

@@ -1,0 +1,277 @@
+package io.phenixdb.planner.binder.query;
+
+import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.parser.expression.MergedAlias;
+import io.phenixdb.parser.expression.RecordColumns;
+import io.phenixdb.parser.expression.RowsFrom;
+import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.scope.Algebra;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Column;
+import io.phenixdb.planner.binder.scope.Namespace;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.scope.Relations;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.syntax.RowVersions;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlHint;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSampleSpec;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the FROM clause of one query. */
+final class FromBinder {
+  private final QueryBinder queries;
+  private final ExpressionBinder binder;
+  private final Algebra algebra;
+  private final Scope outer;
+
+  /** An item of FROM, or a join of several, with the names that it defines. */
+  record Bound(Relation rows, Namespace names) {}
+
+  FromBinder(QueryBinder queries, Scope outer) {
+    this.queries = queries;
+    this.binder = queries.expressions();
+    this.algebra = binder.algebra();
+    this.outer = outer;
+  }
+
+  /** The clause; one row without columns if there is none. */
+  Bound bind(@Nullable SqlNode from) {
+    return from == null
+        ? new Bound(algebra.oneRow(), Namespace.EMPTY)
+        : item(from, Namespace.EMPTY);
+  }
+
+  /**
+   * One item.
+   *
+   * @param before the items to its left, which a function or a LATERAL subquery may read
+   */
+  Bound item(SqlNode node, Namespace before) {
+    CancelPoint.check();
+    Bound item = byKind(node, before);
+    binder.columns().recorder().noteItem(node, item.names());
+    return item;
+  }
+
+  private Bound byKind(SqlNode node, Namespace before) {
+    if (node instanceof SqlIdentifier name) {
+      return table(name, List.of());
+    }
+    SqlCall call = (SqlCall) node;
+    if (call instanceof SqlJoin join) {
+      Bound left = item(join.getLeft(), before);
+      return new JoinBinder(
+              binder, outer, join, left, item(join.getRight(), before.and(left.names())))
+          .bind();
+    }
+    if (call.isA(SqlKind.QUERY)) {
+      return query(queries.bind(call, outer), "");
+    }
+    if (call.getOperator() instanceof RowVersions versions) {
+      return withVersions(item(call.operand(0), before), versions);
+    }
+    Scope lateral = outer.child(before, Clause.FROM);
+    if (call.getOperator() == RowsFrom.INSTANCE || call.getOperator() == RecordColumns.INSTANCE) {
+      return new TableFunctions(queries, lateral).bind(call);
+    }
+    return switch (call.getKind()) {
+      case AS ->
+          call.getOperator() == MergedAlias.INSTANCE
+              ? withMergedAlias(call, before)
+              : aliased(item(call.operand(0), before), call);
+      case TABLE_REF -> table(call.operand(0), hints(call.operand(1)));
+      case LATERAL ->
+          call.operand(0).isA(SqlKind.QUERY)
+              ? query(queries.bind(call.operand(0), lateral), "")
+              : new FromBinder(queries, lateral).item(call.operand(0), Namespace.EMPTY);
+      case UNNEST, COLLECTION_TABLE -> new TableFunctions(queries, lateral).bind(call);
+      case TABLESAMPLE -> sampled(item(call.operand(0), before), call);
+      default ->
+          throw StatementErrors.unsupported(
+              call, call.getOperator().getName() + " is not supported in FROM", null);
+    };
+  }
+
+  /** Only qualified names find the columns of a version. */
+  private static Bound withVersions(Bound item, RowVersions versions) {
+    Source all = item.names().sources().getFirst();
+    int width = all.columns().size() / (RowVersions.NAMES.size() + 1);
+    Source changed = all.with(all.columns().subList(0, width));
+    List<Source> sources = new ArrayList<>(List.of(changed));
+    int next = width;
+    for (String name : RowVersions.NAMES) {
+      List<Column> columns = new ArrayList<>();
+      for (Column column : changed.columns()) {
+        columns.add(all.columns().get(next++).named(column.name()));
+      }
+      columns.add(all.columns().get(next++).named(HiddenColumns.PRESENT));
+      if (versions.defines(name)) {
+        sources.add(new Source(name, null, columns, null, false, true));
+      }
+    }
+    return new Bound(item.rows(), new Namespace(sources, changed.columns()));
+  }
+
+  private Bound table(SqlIdentifier name, List<RelHint> hints) {
+    Scope.CommonTable common = outer.table(name);
+    if (common != null) {
+      return query(common.read(name, outer), name.getSimple());
+    }
+    Relations.Named named = binder.relations().read(name, hints);
+    Relation rows = algebra.relation(named.rows().rel());
+    List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
+    binder.columns().recorder().noteTable(name, columns);
+    List<String> order = named.order();
+    if (!order.isEmpty()) {
+      columns.sort(
+          Comparator.comparingInt(column ->
+              order.contains(column.name()) ? order.indexOf(column.name()) : order.size()));
+    }
+    return new Bound(
+        rows,
+        Namespace.of(
+            new Source(
+                name.names.getLast(), named.schema(), columns, named.table(), false, false)));
+  }
+
+  private Bound query(BoundQuery query, String alias) {
+    Relation rows = algebra.relation(query.rel());
+    return new Bound(rows, Namespace.of(new Source(alias, columns(queries, query, rows))));
+  }
+
+  /** The columns of a query, for the query around it. */
+  static List<Column> columns(QueryBinder queries, BoundQuery query, Relation rows) {
+    List<RexNode> values = queries.values(query, rows);
+    return IntStream.range(0, values.size())
+        .mapToObj(i ->
+            new Column(
+                query.columns().get(i).name(),
+                values.get(i),
+                query.columns().get(i).origin(),
+                null))
+        .toList();
+  }
+
+  private static List<RelHint> hints(SqlNodeList written) {
+    List<RelHint> hints = new ArrayList<>();
+    for (SqlNode node : written) {
+      SqlHint hint = (SqlHint) node;
+      for (String tier :
+          hint.getName().equals(TieredTable.HINT) ? hint.getOptionList() : List.<String>of()) {
+        if (Arrays.stream(Tier.values()).noneMatch(known -> known.name().equalsIgnoreCase(tier))) {
+          throw StatementErrors.at(
+              hint,
+              SqlState.UNDEFINED_OBJECT,
+              "there is no tier \"" + tier + "\"; use HOT, WARM or COLD");
+        }
+      }
+      hints.add(RelHint.builder(hint.getName()).hintOptions(hint.getOptionList()).build());
+    }
+    return hints;
+  }
+
+  /** An item under another name; its first visible columns may get other names too. */
+  private static Bound aliased(Bound item, SqlCall as) {
+    String alias = as.<SqlIdentifier>operand(1).getSimple();
+    List<Source> sources = item.names().sources();
+    Source only =
+        sources.size() == 1
+            ? sources.getFirst()
+            : new Source(
+                alias,
+                item.names().columns().stream().filter(column -> !column.isHidden()).toList());
+    Iterator<SqlNode> names = as.getOperandList().listIterator(2);
+    List<Column> columns = new ArrayList<>();
+    for (Column column : only.columns()) {
+      /* The column of a function is named after the function, so it takes the alias. */
+      boolean ofFunction = only.scalar() && columns.isEmpty() && column.name().equals(only.alias());
+      columns.add(
+          names.hasNext() && !column.isHidden()
+              ? column.named(((SqlIdentifier) names.next()).getSimple())
+              : ofFunction ? column.named(alias) : column);
+    }
+    if (names.hasNext()) {
+      throw StatementErrors.at(
+          names.next(),
+          SqlState.INVALID_COLUMN_REFERENCE,
+          alias + " has fewer columns than the " + (as.operandCount() - 2) + " names it gets");
+    }
+    /* The target of a modification has its own name as its alias, and a schema may qualify that. */
+    String schema = alias.equals(only.alias()) ? only.schema() : null;
+    return new Bound(
+        item.rows(),
+        Namespace.of(new Source(alias, schema, columns, only.table(), only.scalar(), false)));
+  }
+
+  /** {@code JOIN ... USING (...) AS alias}: the alias has the merged columns alone. */
+  private Bound withMergedAlias(SqlCall as, Namespace before) {
+    Bound join = item(as.operand(0), before);
+    int merged =
+        ((SqlNodeList) Objects.requireNonNull(as.<SqlJoin>operand(0).getCondition())).size();
+    Source alias =
+        new Source(
+            as.<SqlIdentifier>operand(1).getSimple(), join.names().columns().subList(0, merged));
+    return new Bound(join.rows(), join.names().and(new Namespace(List.of(alias), List.of())));
+  }
+
+  /** Each row passes with the probability asked for; SYSTEM takes rows one by one as well. */
+  private Bound sampled(Bound item, SqlCall call) {
+    if (!(SqlLiteral.sampleValue(call.operand(1))
+        instanceof SqlSampleSpec.SqlTableSampleSpec sample)) {
+      throw StatementErrors.unsupported(
+          call, "TABLESAMPLE SUBSTITUTE is not supported", "use BERNOULLI or SYSTEM");
+    }
+    if (sample.sampleRate.signum() < 0 || sample.sampleRate.compareTo(BigDecimal.ONE) > 0) {
+      throw StatementErrors.at(
+          call,
+          SqlState.INVALID_ARGUMENT,
+          "the percentage of TABLESAMPLE must be between 0 and 100");
+    }
+    Column rowId = Namespace.find(item.names().columns(), HiddenColumns.ROW_ID, call);
+    if (sample.isRepeatable() && rowId == null) {
+      throw StatementErrors.unsupported(
+          call, "REPEATABLE takes samples of base tables alone", null);
+    }
+    RexNode chance =
+        rowId != null && sample.isRepeatable()
+            ? binder.call(
+                "$SEEDED_RANDOM",
+                call,
+                rowId.value(),
+                binder.make().integer(sample.getRepeatableSeed()))
+            : binder.call("RANDOM", call);
+    RexNode passes =
+        binder
+            .comparisons()
+            .compare(
+                SqlKind.LESS_THAN,
+                chance,
+                binder.coercion().literals().number(sample.sampleRate, false),
+                call);
+    return new Bound(algebra.filter(item.rows(), passes), item.names());
+  }
+}

@@ -1,0 +1,371 @@
+package io.phenixdb.planner.binder.query;
+
+import io.phenixdb.parser.expression.AllItems;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.scope.AggregateUse;
+import io.phenixdb.planner.binder.scope.Algebra;
+import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.scope.Retyping;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.lowering.ConstantFolder;
+import io.phenixdb.planner.plan.physical.AggregateFunction;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+
+/** The GROUP BY of one query, and the aggregation that it needs. */
+final class Grouping {
+  /** As in PostgreSQL. */
+  private static final int MAX_GROUPING_SETS = 4_096;
+
+  private final ExpressionBinder binder;
+  private final Algebra algebra;
+  private final Scope scope;
+
+  /** The keys and their columns above the aggregation. A column of FROM keeps its id. */
+  private final Map<RexNode, RexInputRef> keys = new LinkedHashMap<>();
+
+  private List<Set<RexNode>> sets = List.of(new HashSet<>());
+
+  Grouping(ExpressionBinder binder, Scope scope) {
+    this.binder = binder;
+    this.algebra = binder.algebra();
+    this.scope = scope;
+  }
+
+  /** Whether a GROUP BY has several grouping sets, in which keys may be NULL. */
+  static boolean hasSets(@Nullable List<SqlNode> elements) {
+    return elements != null
+        && elements.stream()
+            .anyMatch(element ->
+                switch (element.getKind()) {
+                  case ROLLUP, CUBE, GROUPING_SETS -> true;
+                  case GROUP_BY_DISTINCT -> hasSets(((SqlCall) element).getOperandList());
+                  default -> false;
+                });
+  }
+
+  void bindKeys(@Nullable SqlNodeList elements, SelectList list) {
+    if (elements == null) {
+      return;
+    }
+    if (elements.size() == 1 && elements.getFirst() instanceof AllItems) {
+      ImmutableBitSet computed = computedColumns();
+      list.values().stream()
+          .filter(value ->
+              !algebra.columnsOf(List.of(value)).isEmpty()
+                  && !algebra.columnsOf(List.of(value)).intersects(computed))
+          .forEach(value -> sets.getFirst().add(add(value)));
+      return;
+    }
+    sets = product(elements, list, elements);
+  }
+
+  private ImmutableBitSet computedColumns() {
+    return algebra.columnsOf(
+        Stream.concat(
+                scope.level().aggregates().values().stream(),
+                scope.level().windows().values().stream())
+            .toList());
+  }
+
+  private List<Set<RexNode>> product(List<SqlNode> elements, SelectList list, SqlNode place) {
+    List<Set<RexNode>> product = List.of(new HashSet<>());
+    for (SqlNode element : elements) {
+      List<Set<RexNode>> factor = sets(element, list);
+      requireFewSets((double) product.size() * factor.size(), place);
+      product =
+          product.stream()
+              .flatMap(left -> factor.stream().map(right -> union(List.of(left, right))))
+              .toList();
+    }
+    return product;
+  }
+
+  private static Set<RexNode> union(List<Set<RexNode>> parts) {
+    return parts.stream().flatMap(Set::stream).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static void requireFewSets(double count, SqlNode place) {
+    if (count > MAX_GROUPING_SETS) {
+      throw StatementErrors.at(
+          place,
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "GROUP BY has more than the limit of "
+              + MAX_GROUPING_SETS
+              + " grouping sets; a CUBE may have 12 elements");
+    }
+  }
+
+  /** The grouping sets that one element of GROUP BY stands for. */
+  private List<Set<RexNode>> sets(SqlNode element, SelectList list) {
+    if (element instanceof SqlNodeList several) {
+      return product(several, list, element);
+    }
+    List<SqlNode> operands = element instanceof SqlCall call ? call.getOperandList() : List.of();
+    Supplier<List<Set<RexNode>>> parts =
+        () -> operands.stream().map(operand -> union(sets(operand, list))).toList();
+    return switch (element.getKind()) {
+      case ROW -> product(operands, list, element);
+      case GROUP_BY_DISTINCT -> product(operands, list, element).stream().distinct().toList();
+      case GROUPING_SETS ->
+          operands.stream().flatMap(operand -> sets(operand, list).stream()).toList();
+      case ROLLUP -> prefixes(parts.get());
+      case CUBE -> subsets(parts.get(), element);
+      default -> List.of(Set.of(add(key(element, list))));
+    };
+  }
+
+  private static List<Set<RexNode>> prefixes(List<Set<RexNode>> parts) {
+    return IntStream.rangeClosed(0, parts.size())
+        .mapToObj(length -> union(parts.subList(0, length)))
+        .toList();
+  }
+
+  private static List<Set<RexNode>> subsets(List<Set<RexNode>> parts, SqlNode place) {
+    requireFewSets(Math.pow(2, parts.size()), place);
+    return IntStream.range(0, 1 << parts.size())
+        .mapToObj(chosen ->
+            union(
+                IntStream.range(0, parts.size())
+                    .filter(i -> (chosen >> i & 1) != 0)
+                    .mapToObj(parts::get)
+                    .toList()))
+        .toList();
+  }
+
+  /** A name is a column of FROM before it is an alias of the select list. */
+  private RexNode key(SqlNode node, SelectList list) {
+    RexNode item = list.atPosition(node, "GROUP BY");
+    RexNode key =
+        item != null
+            ? item
+            : binder.bind(
+                node,
+                scope
+                    .in(Clause.GROUP_BY)
+                    .with((name, column) -> column == null ? list.named(name) : null));
+    ImmutableBitSet columns = algebra.columnsOf(List.of(key));
+    if (columns.intersects(algebra.columnsOf(List.copyOf(scope.level().windows().values())))) {
+      Clause.GROUP_BY.requireWindows(node);
+    } else if (columns.intersects(computedColumns())) {
+      Clause.GROUP_BY.requireAggregates(node);
+    }
+    return binder.coercion().resolved(key);
+  }
+
+  private RexNode add(RexNode key) {
+    keys.computeIfAbsent(
+        key,
+        _ ->
+            key instanceof RexInputRef column
+                    && scope.names().hasAny(ImmutableBitSet.of(column.getIndex()))
+                ? column
+                : algebra.newColumn(binder.make().type(key.getType(), true)));
+    return key;
+  }
+
+  /** Whether a column is still there after grouping. */
+  boolean keeps(RexNode value) {
+    return keys.containsKey(value)
+        || (value instanceof RexInputRef column && isDetermined(column.getIndex()));
+  }
+
+  /** Whether all grouping sets have the primary key of a column's table. */
+  private boolean isDetermined(int id) {
+    for (Source source : scope.names().sources()) {
+      KeyDefinition key = source.table() == null ? null : source.table().primaryKey();
+      if (key != null && source.column(id) != null) {
+        long tableId = Objects.requireNonNull(source.table()).id();
+        boolean determined =
+            sets.stream()
+                .allMatch(set ->
+                    key.columns().stream()
+                        .allMatch(ordinal ->
+                            set.contains(
+                                source.stored(
+                                    Objects.requireNonNull(source.table())
+                                        .columns()
+                                        .get(ordinal)
+                                        .name()))));
+        if (determined) {
+          binder.relations().context().note(names -> names.use(Reference.toPrimaryKey(tableId)));
+        }
+        return determined;
+      }
+    }
+    return false;
+  }
+
+  /** Removes the set-returning functions that keys read, which must run before the aggregation. */
+  Map<RexNode, RexInputRef> takeArraysOfKeys(Map<RexNode, RexInputRef> arrays) {
+    ImmutableBitSet read = algebra.columnsOf(List.copyOf(keys.keySet()));
+    Map<RexNode, RexInputRef> taken = new LinkedHashMap<>(arrays);
+    taken.values().removeIf(column -> !read.get(column.getIndex()));
+    arrays.keySet().removeAll(taken.keySet());
+    return taken;
+  }
+
+  /** Turns expressions over some rows into expressions over their groups; 42803 if one is none. */
+  UnaryOperator<RexNode> over(Relation rows) {
+    RexShuttle replacing =
+        new Retyping(binder.make().types()) {
+          @Override
+          public RexNode visitInputRef(RexInputRef column) {
+            return keys.getOrDefault(column, column);
+          }
+
+          @Override
+          public RexNode visitCall(RexCall call) {
+            return keys.containsKey(call) && !ConstantFolder.isValue(call)
+                ? keys.get(call)
+                : super.visitCall(call);
+          }
+
+          @Override
+          public RexNode visitSubQuery(RexSubQuery subquery) {
+            return keys.containsKey(subquery) ? keys.get(subquery) : super.visitSubQuery(subquery);
+          }
+        };
+    return expression -> {
+      // A constant is NULL in the sets without it, but only where it is a whole item.
+      boolean nulled = sets.size() > 1 && keys.containsKey(expression);
+      RexNode replaced = nulled ? keys.get(expression) : expression.accept(replacing);
+      for (int id : algebra.columnsOf(List.of(replaced))) {
+        int position = rows.ids().indexOf(id);
+        if (position >= 0 && !keys.containsKey(rows.column(position))) {
+          addDetermined(rows.column(position));
+        }
+      }
+      return replaced;
+    };
+  }
+
+  private void addDetermined(RexInputRef column) {
+    int id = column.getIndex();
+    if (!isDetermined(id)) {
+      String name =
+          scope.names().sources().stream()
+              .filter(source -> source.column(id) != null)
+              .map(source ->
+                  (source.alias().isEmpty() ? "" : source.alias() + ".")
+                      + Objects.requireNonNull(source.column(id)).name())
+              .findFirst()
+              .orElse("?");
+      throw StatementErrors.at(
+          scope.level().uses().get(id),
+          SqlState.GROUPING_ERROR,
+          "column \""
+              + name
+              + "\" must appear in the GROUP BY clause or be used in an aggregate function");
+    }
+    keys.put(column, column);
+    sets.forEach(set -> set.add(column));
+  }
+
+  /** The groups of some rows: the keys, then the aggregates of the query. */
+  Relation aggregate(Relation rows) {
+    List<RexNode> inputs = new ArrayList<>(keys.keySet());
+    List<Integer> ids = new ArrayList<>(keys.values().stream().map(RexInputRef::getIndex).toList());
+    List<AggregateCall> calls = new ArrayList<>();
+    scope
+        .level()
+        .aggregates()
+        .forEach((use, column) -> {
+          calls.add(call(use, inputs));
+          ids.add(column.getIndex());
+        });
+    RelNode input = inputs.isEmpty() ? rows.rel() : algebra.project(rows, inputs, null);
+    /* An aggregation computes each grouping set once, so repeated sets need further ones. */
+    List<Set<ImmutableBitSet>> layers = new ArrayList<>();
+    for (Set<RexNode> set : sets) {
+      ImmutableBitSet positions = ImmutableBitSet.of(set.stream().map(inputs::indexOf).toList());
+      if (layers.stream().allMatch(layer -> layer.contains(positions))) {
+        layers.add(new TreeSet<>(ImmutableBitSet.ORDERING));
+      }
+      layers.stream()
+          .filter(layer -> !layer.contains(positions))
+          .findFirst()
+          .orElseThrow()
+          .add(positions);
+    }
+    List<RelNode> aggregates =
+        layers.stream()
+            .<RelNode>map(layer ->
+                LogicalAggregate.create(
+                    input,
+                    List.of(),
+                    ImmutableBitSet.range(keys.size()),
+                    List.copyOf(layer),
+                    calls))
+            .toList();
+    return new Relation(
+        aggregates.size() == 1 ? aggregates.getFirst() : LogicalUnion.create(aggregates, true),
+        ids);
+  }
+
+  private AggregateCall call(AggregateUse use, List<RexNode> inputs) {
+    if (use.function() == AggregateFunction.GROUPING
+        && !keys.keySet().containsAll(use.arguments())) {
+      throw new DatabaseException(
+          SqlState.GROUPING_ERROR,
+          "the arguments of GROUPING must be grouping expressions of its query");
+    }
+    List<Integer> arguments =
+        use.arguments().stream().map(argument -> position(argument, inputs)).toList();
+    RexNode filter = use.filter();
+    int filterPosition =
+        filter == null
+            ? -1
+            : position(binder.make().test(SqlStdOperatorTable.IS_TRUE, filter), inputs);
+    List<RelFieldCollation> order =
+        use.order().stream().map(key -> key.at(position(key.value(), inputs))).toList();
+    return Algebra.aggregateCall(
+        use.function(),
+        use.type(),
+        arguments,
+        use.distinct(),
+        filterPosition,
+        Ordering.collation(order));
+  }
+
+  private static int position(RexNode value, List<RexNode> inputs) {
+    if (!inputs.contains(value)) {
+      inputs.add(value);
+    }
+    return inputs.indexOf(value);
+  }
+}

@@ -1,0 +1,31 @@
+package io.phenixdb.planner.binder.scope;
+
+import io.phenixdb.planner.plan.physical.AggregateFunction;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of an aggregate function with bound arguments.
+ *
+ * @param filter the condition of FILTER, or null
+ */
+public record AggregateUse(
+    AggregateFunction function,
+    List<RexNode> arguments,
+    boolean distinct,
+    @Nullable RexNode filter,
+    List<OrderKey> order,
+    RelDataType type) {
+  /** Every expression that it reads. */
+  public List<RexNode> inputs() {
+    List<RexNode> inputs = new ArrayList<>(arguments);
+    order.forEach(key -> inputs.add(key.value()));
+    if (filter != null) {
+      inputs.add(filter);
+    }
+    return inputs;
+  }
+}

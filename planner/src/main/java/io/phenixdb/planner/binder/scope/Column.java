@@ -1,0 +1,45 @@
+package io.phenixdb.planner.binder.scope;
+
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column that an expression can name.
+ *
+ * @param value a reference by id, or the expression of a column that a join merges
+ * @param constant what the column holds in every row, if that is known; else null
+ */
+public record Column(
+    String name, RexNode value, @Nullable Origin origin, @Nullable RexNode constant) {
+  /** A column that no table has. */
+  public Column(String name, RexNode value) {
+    this(name, value, null, null);
+  }
+
+  /** Whether {@code *} leaves it out. */
+  public boolean isHidden() {
+    return HiddenColumns.isHidden(name);
+  }
+
+  /** The same column under another name. */
+  public Column named(String other) {
+    return new Column(other, value, origin, constant);
+  }
+
+  /** The same column on the side of an outer join that may be missing. */
+  Column nullable(RelDataTypeFactory types) {
+    RexShuttle nullable =
+        new Retyping(types) {
+          @Override
+          public RexNode visitInputRef(RexInputRef reference) {
+            return new RexInputRef(
+                reference.getIndex(), types.createTypeWithNullability(reference.getType(), true));
+          }
+        };
+    return new Column(name, value.accept(nullable), origin, null);
+  }
+}

@@ -1,0 +1,61 @@
+package io.phenixdb.planner.binder.scope;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** What the binder needs from the statement around it: tables, views and the acting user. */
+public interface Relations {
+  /**
+   * The rows that a name in FROM means.
+   *
+   * @param schema the schema that may qualify its columns
+   * @param table the base table whose rows these are, or null
+   * @param order the names of the columns that are shown first
+   */
+  record Named(
+      BoundQuery rows, String schema, @Nullable TableDefinition table, List<String> order) {
+    /** Rows whose columns are shown in the order of their fields. */
+    public Named(BoundQuery rows, String schema, @Nullable TableDefinition table) {
+      this(rows, schema, table, List.of());
+    }
+  }
+
+  /** Where names are looked up at the moment, and for whom. */
+  PlanningContext context();
+
+  /** The rows of a table or view, with privileges checked and row policies applied; else 42P01. */
+  Named read(SqlIdentifier name, List<RelHint> hints);
+
+  /** A query whose graph patterns, files and history clauses have become tables and queries. */
+  SqlNode prepared(SqlNode query);
+
+  /**
+   * Has the rows of a query computed once, before the statement's result.
+   *
+   * @return gives an operator that reads them; null where the statement cannot do that
+   */
+  @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows);
+
+  /** Makes the calls of functions that the executor interprets. */
+  InterpretedCalls interpreted();
+
+  /** Binds a stored definition in its own context. */
+  <T> T in(PlanningContext other, Supplier<T> binding);
+
+  /** Binds the body of a function. */
+  default <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    return in(context().inside(function), binding);
+  }
+
+  /** Binds something only to learn its types. The result needs no privileges and must not run. */
+  <T> T describing(Supplier<T> binding);
+}

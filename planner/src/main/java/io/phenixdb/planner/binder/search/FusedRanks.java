@@ -1,0 +1,167 @@
+package io.phenixdb.planner.binder.search;
+
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.aliased;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.divided;
+import static io.phenixdb.planner.syntax.Trees.isNotNull;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.names;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.numbered;
+import static io.phenixdb.planner.syntax.Trees.ordered;
+import static io.phenixdb.planner.syntax.Trees.over;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.unionAll;
+
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.expression.MatchFunction;
+import io.phenixdb.parser.vector.DistanceOperator;
+import io.phenixdb.planner.binder.macro.NamedArguments;
+import io.phenixdb.storage.column.type.DataType;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of {@code HYBRID_RANK} as a query: reciprocal rank fusion (Cormack, Clarke and Büttcher,
+ * 2009) of a short search for each ranking. Immutable.
+ *
+ * <pre>{@code
+ * SELECT key, SUM(part) FROM (
+ *   SELECT key, weight / (k + RANK() OVER (ORDER BY value)) AS part
+ *   FROM (SELECT key, ranking AS value FROM table WHERE condition ORDER BY value LIMIT candidates)
+ *   UNION ALL ...) GROUP BY key
+ * }</pre>
+ */
+final class FusedRanks {
+  /** Lets the first places count; the 60 of the paper found less evidence than words alone. */
+  private static final int DEFAULT_K = 5;
+
+  /** Rows of each ranking that count, whatever the LIMIT: so the pages of a result fit together. */
+  private static final int DEFAULT_CANDIDATES = 100;
+
+  private static final int MOST_RANKINGS = 16;
+
+  private final NamedArguments arguments;
+  private final SqlNode candidates;
+  private final List<SqlNode> weights;
+
+  /**
+   * Reads a call.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42883 or 22023 for wrong arguments
+   */
+  FusedRanks(SqlCall call) {
+    arguments =
+        new NamedArguments(
+            call,
+            Set.of("MODE", "K", "WEIGHTS", "CANDIDATES"),
+            "write HYBRID_RANK(MATCH (text) AGAINST (?), embedding <=> ?, WEIGHTS => ARRAY[0.6,"
+                + " 0.4], K => 5, CANDIDATES => 100)");
+    int rankings = arguments.placed().size();
+    if (rankings == 0 || rankings > MOST_RANKINGS) {
+      throw arguments.wrong(call, "takes 1 to " + MOST_RANKINGS + " rankings");
+    }
+    String mode = arguments.text("MODE");
+    if (mode != null && !mode.equalsIgnoreCase("RRF")) {
+      throw arguments.invalid(call, "has the MODE 'RRF' alone, not '" + mode + "'");
+    }
+    if (arguments.get("K") instanceof SqlNumericLiteral k
+        && k.getValueAs(BigDecimal.class).signum() < 0) {
+      throw arguments.invalid(k, "takes no K below 0");
+    }
+    candidates =
+        arguments.get("CANDIDATES") instanceof SqlDynamicParam parameter
+            ? parameter
+            : number(arguments.number("CANDIDATES", DEFAULT_CANDIDATES, 1, Integer.MAX_VALUE));
+    SqlNode given = arguments.get("WEIGHTS");
+    weights =
+        given instanceof SqlCall array && given.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+            ? array.getOperandList()
+            : List.of();
+    if (given != null && weights.size() != rankings) {
+      throw arguments.invalid(given, "takes an ARRAY of " + rankings + " WEIGHTS, one a ranking");
+    }
+  }
+
+  /**
+   * The rows that are ranked.
+   *
+   * @param from a table as it stands in FROM
+   * @param keys expressions that tell its rows apart
+   */
+  record Rows(SqlNode from, @Nullable SqlNode condition, List<SqlNode> keys) {}
+
+  /** The query, with the columns {@code $key0}, {@code $key1}, ... and {@code $rank}. */
+  SqlNode query(Rows rows) {
+    List<SqlNode> keys = names(numbered("$key", rows.keys().size()));
+    SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
+    List<SqlNode> parts = new ArrayList<>();
+    for (int i = 0; i < arguments.placed().size(); i++) {
+      SqlNode ranking = arguments.placed().get(i);
+      SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(i), DataType.DOUBLE);
+      SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
+      parts.add(
+          select(keys)
+              .item(divided(weight, plus(cast(k, DataType.DOUBLE), rank)), "$part")
+              .from(best(ranking, rows), "b")
+              .where(isNotNull(name("$value")))
+              .build());
+    }
+    return select(keys)
+        .item(call("sum", name("$part")), "$rank")
+        .from(unionAll(parts), "p")
+        .groupBy(keys)
+        .build();
+  }
+
+  /** The first rows of a ranking. */
+  private SqlNode best(SqlNode ranking, Rows rows) {
+    SqlNode all =
+        select(aliased(rows.keys(), numbered("$key", rows.keys().size())))
+            .item(ranking, "$value")
+            .from(rows.from())
+            .where(rows.condition())
+            .where(matches(ranking))
+            .build();
+    return ordered(all, order(ranking), candidates);
+  }
+
+  private static SqlNode order(SqlNode ranking) {
+    SqlNode value = name("$value");
+    return isDistance(ranking)
+        ? value
+        : apply(SqlStdOperatorTable.NULLS_LAST, apply(SqlStdOperatorTable.DESC, value));
+  }
+
+  private static boolean isDistance(SqlNode ranking) {
+    return ranking instanceof SqlCall call
+        && (call.getOperator() instanceof DistanceOperator
+            || call.getOperator().getName().toLowerCase(Locale.ROOT).endsWith("_distance"));
+  }
+
+  /** Rows without any of the words have no place in a ranking by words. Null for others. */
+  private static @Nullable SqlNode matches(SqlNode ranking) {
+    if (!(ranking instanceof SqlCall call)) {
+      return null;
+    } else if (call.getOperator() instanceof MatchFunction) {
+      return call;
+    }
+    return call.getOperator().getName().equalsIgnoreCase("ts_rank") && call.operandCount() == 2
+        ? FunctionOperator.call("$ts_matches", call.getParserPosition(), call.getOperandList())
+        : null;
+  }
+}

@@ -1,0 +1,326 @@
+package io.phenixdb.planner.binder.value;
+
+import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+
+import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.parser.datetime.DatetimeParser;
+import io.phenixdb.parser.datetime.DatetimeSyntaxException;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.catalog.builtin.NumericFunction;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.PhenixTypeSystem;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.WiderTypes;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operators {@code + - * / %} for the types whose result depends on the operands' precision:
+ * integers, DECIMAL, floating-point numbers, dates, times and the two narrow interval types. The
+ * other types declare overloads. Confined to one statement.
+ */
+final class Arithmetic {
+  private static final long MICROS_PER_DAY = 86_400_000_000L;
+
+  private final Coercion coercion;
+  private final Expressions make;
+
+  /** Arithmetic over a statement's conversions. */
+  Arithmetic(Coercion coercion) {
+    this.coercion = coercion;
+    this.make = coercion.make();
+  }
+
+  /** The operands with types for those that are untyped, as far as the other one decides that. */
+  List<RexNode> typed(ArithmeticOperator operator, RexNode left, RexNode right) {
+    return List.of(typed(operator, left, right, true), typed(operator, right, left, false));
+  }
+
+  private RexNode typed(ArithmeticOperator operator, RexNode value, RexNode other, boolean first) {
+    DataType known = typeOf(other);
+    String text = Untyped.textOf(value);
+    if (Casts.isText(typeOf(value)) && known.isNumeric()) {
+      return coercion.convert(value, known.kind() == TypeKind.DECIMAL ? DataType.NUMERIC : known);
+    }
+    if (!Expressions.isFlexible(value)) {
+      return value;
+    }
+    boolean adds = operator == ArithmeticOperator.ADD;
+    RelDataType type =
+        switch (known.kind()) {
+          case NULL -> text != null ? make.type(Literals.decimalType(text), false) : null;
+          case TINYINT, SMALLINT, INTEGER, BIGINT ->
+              text != null && text.contains(".")
+                  ? make.type(Literals.decimalType(text), false)
+                  : other.getType();
+          case DECIMAL, REAL, DOUBLE -> other.getType();
+          case DATE ->
+              !adds
+                  ? other.getType()
+                  : make.type(
+                      text == null || Literals.decimalType(text).kind() == TypeKind.DECIMAL
+                          ? DataType.INTEGER
+                          : DataType.INTERVAL_MICROS,
+                      false);
+          case TIME, TIMESTAMP, TIMESTAMP_TZ ->
+              adds || (known.kind() == TypeKind.TIME && !first && !isTimeOfDay(text))
+                  ? make.type(DataType.INTERVAL_MICROS, false)
+                  : other.getType();
+          case INTERVAL_MONTH, INTERVAL_MICROS ->
+              adds || operator == ArithmeticOperator.SUBTRACT
+                  ? make.type(known, false)
+                  : make.type(DataType.DOUBLE, false);
+          case EXTENDED -> known.isNumeric() ? other.getType() : null;
+          default -> null;
+        };
+    if (type == null) {
+      return value;
+    }
+    return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
+  }
+
+  /** For PostgreSQL's clients a time minus a string that is a time too is an interval. */
+  private boolean isTimeOfDay(@Nullable String text) {
+    if (!coercion.dialect().isPostgres()) {
+      return false;
+    }
+    try {
+      return text == null || DatetimeParser.time(text, DateOrder.YMD).timeMicros() != null;
+    } catch (DatetimeSyntaxException notATime) {
+      return false;
+    }
+  }
+
+  /** The result, or null if the operands have other types. */
+  @Nullable RexNode apply(ArithmeticOperator operator, RexNode left, RexNode right) {
+    DataType first = typeOf(left);
+    DataType second = typeOf(right);
+    boolean inexact =
+        first.isNumeric()
+            && second.isNumeric()
+            && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
+    if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
+      return coercion.dialect().isPostgres() ? null : wholeDays(operator, left, right);
+    }
+    if (RexLiteral.isNullLiteral(left)
+        && RexLiteral.isNullLiteral(right)
+        && Expressions.isFlexible(left)) {
+      return left;
+    }
+    if (first.isNumeric() && second.isNumeric()) {
+      return ofNumbers(operator, left, right);
+    }
+    if (coercion.dialect().isPostgres()
+        && (Casts.isInterval(first) || Casts.isInterval(second))
+        && !isDatetime(first)
+        && !isDatetime(second)) {
+      return null;
+    }
+    return switch (operator) {
+      case ADD -> sum(left, right) instanceof RexNode sum ? sum : sum(right, left);
+      case SUBTRACT -> difference(left, right);
+      case MULTIPLY ->
+          scaled(operator, left, right) instanceof RexNode product
+              ? product
+              : scaled(operator, right, left);
+      case DIVIDE -> scaled(operator, left, right);
+      default -> null;
+    };
+  }
+
+  /** A date stays one when months and days are added to it. Null for other operands. */
+  private @Nullable RexNode wholeDays(ArithmeticOperator operator, RexNode left, RexNode right) {
+    boolean plus = operator == ArithmeticOperator.ADD;
+    if (plus && typeOf(right).kind() == TypeKind.DATE && typeOf(left).is(ExtendedKind.INTERVAL)) {
+      return wholeDays(operator, right, left);
+    }
+    if (typeOf(left).kind() != TypeKind.DATE
+        || !typeOf(right).is(ExtendedKind.INTERVAL)
+        || !(plus || operator == ArithmeticOperator.SUBTRACT)
+        || !IntervalTypes.isWholeDays(right)) {
+      return null;
+    }
+    return make.call(
+        plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS,
+        DataType.DATE,
+        left,
+        right);
+  }
+
+  private RexNode ofNumbers(ArithmeticOperator operator, RexNode left, RexNode right) {
+    DataType common = Objects.requireNonNull(WiderTypes.of(typeOf(left), typeOf(right)));
+    if (common.kind() == TypeKind.DECIMAL
+        && operator == ArithmeticOperator.DIVIDE
+        && coercion.dialect().isPostgres()) {
+      return make.call(NumericFunction.NUMERIC_DIVIDE, DataType.NUMERIC, left, right);
+    }
+    if (common.kind() == TypeKind.DECIMAL) {
+      RexNode first = asDecimal(left);
+      RexNode second = asDecimal(right);
+      DataType type = decimalType(operator, first.getType(), second.getType());
+      boolean rounds =
+          operator == ArithmeticOperator.MULTIPLY
+              && type.scale() < typeOf(first).scale() + typeOf(second).scale();
+      return rounds && coercion.dialect().isPostgres()
+          ? make.call(NumericFunction.NUMERIC_MULTIPLY, DataType.NUMERIC, left, right)
+          : make.call(operator, type, first, second);
+    }
+    if (operator == ArithmeticOperator.MODULO
+        && Casts.isInteger(common)
+        && !coercion.dialect().isPostgres()) {
+      // The remainder has the divisor's type, as in the standard.
+      return coercion.convert(
+          make.call(
+              operator, common, coercion.convert(left, common), coercion.convert(right, common)),
+          typeOf(right));
+    }
+    return make.call(
+        operator, common, coercion.convert(left, common), coercion.convert(right, common));
+  }
+
+  private RexNode asDecimal(RexNode number) {
+    return coercion.convert(number, WiderTypes.asDecimal(typeOf(number)));
+  }
+
+  private DataType decimalType(ArithmeticOperator operator, RelDataType left, RelDataType right) {
+    PhenixTypeSystem rules = PhenixTypeSystem.INSTANCE;
+    return TypeMapping.dataType(
+        Objects.requireNonNull(
+            switch (operator) {
+              case MULTIPLY -> rules.deriveDecimalMultiplyType(make.types(), left, right);
+              case DIVIDE -> rules.deriveDecimalDivideType(make.types(), left, right);
+              case MODULO -> rules.deriveDecimalModType(make.types(), left, right);
+              default -> rules.deriveDecimalPlusType(make.types(), left, right);
+            }));
+  }
+
+  private @Nullable RexNode sum(RexNode left, RexNode right) {
+    if (typeOf(left).kind() == TypeKind.DATE && typeOf(right).kind() == TypeKind.TIME) {
+      return shifted(left, sinceMidnight(right), true);
+    }
+    return combined(ArithmeticOperator.ADD, left, right);
+  }
+
+  private @Nullable RexNode difference(RexNode left, RexNode right) {
+    DataType first = typeOf(left);
+    DataType second = typeOf(right);
+    if (first.kind() == TypeKind.DATE && second.kind() == TypeKind.DATE) {
+      return coercion.convert(
+          make.call(DatetimeFunction.TIMESTAMPDIFF, DataType.BIGINT, make.text("DAY"), right, left),
+          DataType.INTEGER);
+    }
+    if (Casts.isMoment(first) && second.kind() == TypeKind.TIME) {
+      return shifted(left, sinceMidnight(right), false);
+    }
+    if (isDatetime(first)
+        && isDatetime(second)
+        && WiderTypes.of(first, second) instanceof DataType common) {
+      return make.call(
+          DatetimeFunction.DATETIME_DIFFERENCE,
+          DataType.INTERVAL_MICROS,
+          coercion.convert(left, common),
+          coercion.convert(right, common));
+    }
+    return combined(ArithmeticOperator.SUBTRACT, left, right);
+  }
+
+  /** A date or time and an interval, a date and a number of days, or two intervals of one kind. */
+  private @Nullable RexNode combined(ArithmeticOperator operator, RexNode left, RexNode right) {
+    DataType first = typeOf(left);
+    DataType second = typeOf(right);
+    boolean plus = operator == ArithmeticOperator.ADD;
+    if (first.kind() == TypeKind.DATE && Casts.isInteger(second)) {
+      RexNode day =
+          make.builder().makeConstant(MICROS_PER_DAY, IntervalTypes.of(make, true, false));
+      RexNode days = Objects.requireNonNull(scaled(ArithmeticOperator.MULTIPLY, day, right));
+      return make.call(
+          plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS,
+          DataType.DATE,
+          left,
+          days);
+    }
+    if (!Casts.isInterval(second)) {
+      return null;
+    }
+    if (isDatetime(first)) {
+      return shifted(left, right, plus);
+    }
+    if (first.kind() != second.kind()) {
+      return null;
+    }
+    RelDataType type =
+        first.kind() == TypeKind.INTERVAL_MONTH
+            ? left.getType()
+            : IntervalTypes.union(make, left.getType(), right.getType());
+    List<RexNode> operands = List.of(left, right);
+    return make.call(operator, make.type(type, Expressions.anyNullable(operands)), operands);
+  }
+
+  private RexNode shifted(RexNode moment, RexNode interval, boolean plus) {
+    DataType given = typeOf(moment);
+    DataType type =
+        switch (given.kind()) {
+          case DATE ->
+              coercion.dialect().isPostgres() || IntervalTypes.hasTime(interval.getType())
+                  ? DataType.TIMESTAMP
+                  : given;
+          case TIME -> DataType.TIME;
+          case TIMESTAMP -> DataType.TIMESTAMP;
+          default -> DataType.TIMESTAMP_TZ;
+        };
+    boolean onTheClock =
+        type.kind() == TypeKind.TIMESTAMP_TZ && IntervalTypes.hasDays(interval.getType());
+    DatetimeFunction function =
+        onTheClock
+            ? plus ? DatetimeFunction.DAYS_PLUS : DatetimeFunction.DAYS_MINUS
+            : plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS;
+    return make.call(
+        function,
+        type,
+        given.kind() == type.kind() ? moment : coercion.convert(moment, type),
+        interval);
+  }
+
+  private RexNode sinceMidnight(RexNode time) {
+    RelDataType type = make.type(IntervalTypes.of(make, false, true), time.getType().isNullable());
+    return make.call(
+        DatetimeFunction.DATETIME_DIFFERENCE,
+        type,
+        List.of(time, make.builder().makeConstant(0L, time.getType())));
+  }
+
+  /**
+   * An interval times or divided by a number. A fraction of a month needs the full interval type.
+   */
+  private @Nullable RexNode scaled(ArithmeticOperator operator, RexNode interval, RexNode factor) {
+    if (!Casts.isInterval(typeOf(interval)) || !typeOf(factor).isNumeric()) {
+      return null;
+    }
+    boolean whole = operator == ArithmeticOperator.MULTIPLY && Casts.isInteger(typeOf(factor));
+    if (!whole && typeOf(interval).kind() == TypeKind.INTERVAL_MONTH) {
+      return null;
+    }
+    RelDataType type =
+        whole
+            ? interval.getType()
+            : IntervalTypes.of(make, IntervalTypes.hasDays(interval.getType()), true);
+    List<RexNode> operands =
+        List.of(
+            interval,
+            Casts.isInteger(typeOf(factor)) ? coercion.convert(factor, DataType.BIGINT) : factor);
+    return make.call(operator, make.type(type, Expressions.anyNullable(operands)), operands);
+  }
+
+  private static boolean isDatetime(DataType type) {
+    return Casts.isMoment(type) || type.kind() == TypeKind.TIME;
+  }
+}

@@ -1,0 +1,147 @@
+package io.phenixdb.planner.binder.value;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.NextValueOperator;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Functions that name an object of the catalog, which is looked up when they are bound. Stateless.
+ */
+public final class CatalogForms {
+  private CatalogForms() {}
+
+  static void addTo(Map<String, Form> forms) {
+    forms.put("NEXTVAL", Form.of(1, (functions, call) -> nextValue(functions, name(call))));
+    forms.put("CURRVAL", CatalogForms::ofSequence);
+    forms.put("SETVAL", CatalogForms::ofSequence);
+    forms.put("PG_GET_SERIAL_SEQUENCE", Form.of(2, CatalogForms::serialSequence));
+    forms.put(
+        "PG_TYPEOF",
+        Form.of(
+            1,
+            (functions, call) ->
+                Expressions.isFlexible(call.get(0))
+                        && !(Untyped.of(call.get(0)) instanceof Untyped untyped
+                            && untyped.text() == null)
+                    ? functions.make().text("unknown")
+                    : null));
+    for (String type :
+        List.of("regclass", "regtype", "regproc", "regprocedure", "regnamespace", "regrole")) {
+      forms.put(
+          "TO_" + type.toUpperCase(Locale.ROOT),
+          Form.of(
+              1,
+              (functions, call) -> {
+                RelDataType target =
+                    Objects.requireNonNull(functions.make().types().named(List.of(type)));
+                return functions
+                    .coercion()
+                    .cast(
+                        functions.coercion().convert(call.get(0), DataType.VARCHAR),
+                        target,
+                        true,
+                        call.place());
+              }));
+    }
+  }
+
+  /** {@code NEXT VALUE FOR name}. */
+  public static RexNode nextValue(Functions functions, SqlIdentifier name) {
+    RelDataType type = functions.make().type(DataType.BIGINT, false);
+    return functions
+        .make()
+        .call(new NextValueOperator(sequence(functions.context(), name), type), type, List.of());
+  }
+
+  private static @Nullable RexNode ofSequence(Functions functions, Call call) {
+    if (call.size() == 0) {
+      return null;
+    }
+    if (RexLiteral.isNullLiteral(call.get(0))) {
+      return functions.make().nullOf(DataType.BIGINT);
+    }
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    arguments.set(0, functions.make().integer(sequence(functions.context(), name(call)).id()));
+    return functions.declared(new Call(call.name(), arguments, call.place()));
+  }
+
+  /** The sequence of a name; 42P01 if there is none, 42501 if the user may not use it. */
+  private static SequenceDefinition sequence(PlanningContext context, SqlIdentifier name) {
+    SequenceDefinition sequence = new CatalogNames(context).find(name, context.catalog()::sequence);
+    if (sequence == null) {
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_TABLE, "there is no sequence " + String.join(".", name.names));
+    }
+    new AccessCheck(context).requireSequence(sequence);
+    return sequence;
+  }
+
+  /** The name in the first argument: a string literal, perhaps cast to {@code regclass}. */
+  private static SqlIdentifier name(Call call) {
+    RexNode argument = call.get(0);
+    String text =
+        Untyped.textOf(
+            BuiltinOperator.functionOf(argument) == CatalogFunction.OBJECT_OID
+                ? ((RexCall) argument).getOperands().get(1)
+                : argument);
+    if (text == null) {
+      throw StatementErrors.unsupported(
+          call.place(), call.name() + " needs the name of its sequence as a string literal", null);
+    }
+    SqlNode place =
+        Untyped.of(argument) instanceof Untyped literal ? literal.place() : call.place();
+    return new SqlIdentifier(Identifiers.folded(text), place.getParserPosition());
+  }
+
+  /** With literal arguments it is a literal, so that it can name the sequence of SETVAL. */
+  private static @Nullable RexNode serialSequence(Functions functions, Call call) {
+    String column = call.text(1);
+    if (call.text(0) == null || column == null) {
+      return null;
+    }
+    PlanningContext context = functions.context();
+    SqlIdentifier name = name(call);
+    TableDefinition table = new CatalogNames(context).find(name, context.catalog()::table);
+    if (table == null) {
+      throw StatementErrors.at(name, SqlState.UNDEFINED_TABLE, "there is no table " + name);
+    }
+    int ordinal = table.columnOrdinal(column);
+    if (ordinal < 0) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_COLUMN,
+          "table " + table.name().name() + " has no column " + column);
+    }
+    SequenceDefinition sequence =
+        context.catalog().sequence(table.columns().get(ordinal).sequenceId());
+    return sequence == null
+        ? functions.make().nullOf(DataType.VARCHAR)
+        : functions
+            .make()
+            .text(
+                Identifiers.text(sequence.name().schema())
+                    + "."
+                    + Identifiers.text(sequence.name().name()));
+  }
+}

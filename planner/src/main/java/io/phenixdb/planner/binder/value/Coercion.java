@@ -1,0 +1,293 @@
+package io.phenixdb.planner.binder.value;
+
+import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.planner.catalog.context.ResolvedNames;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts bound expressions to types, and gives string literals and parameters the types of their
+ * contexts. Confined to one statement.
+ */
+public final class Coercion {
+  private final Expressions make;
+  private final Literals literals;
+  private final ParameterTypes parameters;
+  private final Supplier<Dialect> dialect;
+  private @Nullable ResolvedNames recorder;
+
+  /**
+   * Conversions that record the types of parameters.
+   *
+   * @param dialect that of the text being bound: the statement's, or a stored definition's
+   */
+  public Coercion(Expressions make, ParameterTypes parameters, Supplier<Dialect> dialect) {
+    this.make = make;
+    this.literals = new Literals(make, dialect);
+    this.parameters = parameters;
+    this.dialect = dialect;
+  }
+
+  /** The dialect of the text being bound. Do not keep it: it changes inside a definition. */
+  public Dialect dialect() {
+    return dialect.get();
+  }
+
+  /** Makes the expressions. */
+  public Expressions make() {
+    return make;
+  }
+
+  /** Makes numbers and intervals. */
+  public Literals literals() {
+    return literals;
+  }
+
+  /** Begins to record the types of literals, and the enumerations that become text. */
+  public void recordTo(ResolvedNames names) {
+    recorder = names;
+  }
+
+  /** Notes an expression of a type that has an operand of another. */
+  void noteComputed(DataType operand, DataType result) {
+    if (recorder != null
+        && operand.anyEnumeration() instanceof EnumType enumeration
+        && result.row() == null
+        && result.parts().anyMatch(DataType::isCharacter)) {
+      recorder.enumsAsText.add(enumeration.id());
+    }
+  }
+
+  /** A parameter, still untyped. */
+  public RexNode parameter(SqlDynamicParam parameter) {
+    parameters.reserve(parameter.getIndex());
+    return Untyped.parameter(make, parameter);
+  }
+
+  /** An expression whose context says nothing about its type: an untyped one is text. */
+  public RexNode resolved(RexNode node) {
+    return like(node, make.type(DataType.VARCHAR, false));
+  }
+
+  /** The same, and NULL is text too. */
+  public RexNode typed(RexNode node) {
+    return RexLiteral.isNullLiteral(node) && Expressions.isFlexible(node)
+        ? make.nullOf(DataType.VARCHAR)
+        : resolved(node);
+  }
+
+  /**
+   * An untyped expression as a value beside those of a type. It takes that type, but no length or
+   * scale that would change its value. Any other expression stays as it is.
+   */
+  public RexNode like(RexNode node, RelDataType other) {
+    Untyped untyped = Untyped.of(node);
+    if (untyped == null) {
+      return node;
+    }
+    DataType type = TypeMapping.dataType(other);
+    String text = untyped.value();
+    if (text != null && Casts.isInterval(type)) {
+      return literals.interval(text, untyped.place(), type.kind() == TypeKind.INTERVAL_MONTH);
+    }
+    boolean own = other instanceof ReferenceSqlType || Casts.isInterval(type);
+    return read(untyped, own ? other : make.type(unlimited(type, text), false), false);
+  }
+
+  private static DataType unlimited(DataType type, @Nullable String text) {
+    return switch (type.kind()) {
+      case NULL, CHAR, VARCHAR -> DataType.VARCHAR;
+      case VARBINARY -> DataType.VARBINARY;
+      case TIME -> DataType.TIME;
+      case TIMESTAMP -> DataType.TIMESTAMP;
+      case TIMESTAMP_TZ -> DataType.TIMESTAMP_TZ;
+      case DECIMAL -> text == null ? type : Literals.decimalType(text);
+      case VECTOR -> TypeMapping.besideVector(type);
+      case ARRAY -> {
+        DataType element = Objects.requireNonNull(type.component());
+        yield DataType.array(
+            text != null && element.kind() == TypeKind.DECIMAL
+                ? DataType.NUMERIC
+                : unlimited(element, null));
+      }
+      case EXTENDED ->
+          type.row() != null ? type : DataType.of(Objects.requireNonNull(type.extension()));
+      default -> type;
+    };
+  }
+
+  private RexNode read(Untyped untyped, RelDataType target, boolean safe) {
+    DataType type = TypeMapping.dataType(target);
+    String text = untyped.value();
+    if (text == null) {
+      int index = ((SqlDynamicParam) untyped.place()).getIndex();
+      DataType wanted =
+          target instanceof ReferenceSqlType
+              ? DataType.VARCHAR
+              : TypeMapping.expressionType(target);
+      DataType decided = parameters.decide(index, wanted);
+      RelDataType own = decided.equals(type) ? make.type(target, true) : make.type(decided, true);
+      return convert(make.builder().makeDynamicParam(own, index), target, safe);
+    }
+    if (recorder != null
+        && !type.isCharacter()
+        && !untyped.place().getParserPosition().equals(SqlParserPos.ZERO)) {
+      // Gap filling reads a bound a second time, as a local time.
+      recorder.literals.merge(
+          untyped.place().getParserPosition(),
+          type,
+          (first, next) -> first.kind() == TypeKind.TIMESTAMP_TZ ? first : next);
+    }
+    if (safe || type.equals(DataType.VARCHAR) || target instanceof ReferenceSqlType) {
+      return convert(make.text(text), target, safe);
+    }
+    try {
+      return make.literal(make.text(text), make.type(target, false));
+    } catch (DatabaseException invalid) {
+      throw StatementErrors.at(
+          untyped.place(), invalid.state(), String.valueOf(invalid.getMessage()), invalid.hint());
+    }
+  }
+
+  /** A condition; 42804 for a value of another type. */
+  public RexNode condition(RexNode node, String construct, SqlNode place) {
+    if (BuiltinOperator.functionOf(node) == SearchFunction.MATCH_SCORE) {
+      return make.condition(
+          SqlStdOperatorTable.GREATER_THAN, node, convert(make.integer(0), DataType.DOUBLE));
+    }
+    if (!Expressions.isFlexible(node) && typeOf(node).kind() != TypeKind.BOOLEAN) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          "the argument of " + construct + " must be BOOLEAN, not " + typeOf(node));
+    }
+    return convert(node, DataType.BOOLEAN);
+  }
+
+  /** A value that is stored in a column of a type; 42804 if it cannot be. */
+  public RexNode assign(RexNode node, RelDataType target, SqlNode place) {
+    DataType type = TypeMapping.dataType(target);
+    if (!CastContext.ASSIGNMENT.allows(Casts.context(typeOf(node), type))) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          "a value of type " + typeOf(node) + " cannot be assigned to a column of type " + type);
+    }
+    requireDimension(typeOf(node), type, place);
+    return convert(node, target, false);
+  }
+
+  /**
+   * A cast as it is written; 42846 if there is no such conversion. Text that is too long is cut
+   * off.
+   *
+   * @param safe whether a value that does not fit gives NULL
+   */
+  public RexNode cast(RexNode node, RelDataType target, boolean safe, SqlNode place) {
+    DataType type = TypeMapping.dataType(target);
+    if (Casts.context(typeOf(node), type) == null) {
+      throw StatementErrors.at(
+          place, SqlState.CANNOT_COERCE, "cannot cast " + typeOf(node) + " to " + type);
+    }
+    requireDimension(typeOf(node), type, place);
+    if (!Casts.isText(type) || type.precision() == DataType.UNBOUNDED) {
+      return convert(node, target, safe);
+    }
+    RexNode text = convert(node, make.type(DataType.VARCHAR, false), safe);
+    return convert(
+        make.call(TextFunction.LEFT, DataType.VARCHAR, text, make.integer(type.precision())),
+        target,
+        false);
+  }
+
+  /** Raises 22000 for two vector types with different dimensions. */
+  static void requireDimension(DataType left, DataType right, SqlNode place) {
+    if (left.kind() == TypeKind.VECTOR
+        && right.kind() == TypeKind.VECTOR
+        && left.precision() != right.precision()) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATA_EXCEPTION,
+          "different vector dimensions " + left.precision() + " and " + right.precision());
+    }
+  }
+
+  /** An expression in a type that it is known to convert to. */
+  public RexNode convert(RexNode node, DataType target) {
+    return convert(node, make.type(target, false), false);
+  }
+
+  /** The same for a type of the planner. */
+  public RexNode convert(RexNode node, RelDataType target) {
+    return convert(node, target, false);
+  }
+
+  private RexNode convert(RexNode node, RelDataType target, boolean safe) {
+    Untyped untyped = Untyped.of(node);
+    if (untyped != null) {
+      return read(untyped, target, safe);
+    }
+    if (RexLiteral.isNullLiteral(node)) {
+      return make.builder().makeNullLiteral(target);
+    }
+    RelDataType result = make.type(target, node.getType().isNullable());
+    if (result.equals(node.getType())) {
+      return node;
+    }
+    DataType to = TypeMapping.dataType(target);
+    noteComputed(typeOf(node), to);
+    if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(node)) {
+      return convert(PostgresTexts.of(make, node), target, safe);
+    }
+    RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);
+    RexNode named = same == null ? ObjectNames.converted(this, node, target, safe) : same;
+    if (named != null) {
+      return named;
+    }
+    return !safe && isLossless(node.getType(), target)
+        ? make.call(SqlStdOperatorTable.CAST, result, List.of(node))
+        : make.call(
+            new ConversionOperator(make.type(result, safe || result.isNullable()), safe),
+            make.type(result, safe || result.isNullable()),
+            List.of(node));
+  }
+
+  /** Whether Calcite's rules may treat the converted value as the value itself. */
+  private static boolean isLossless(RelDataType source, RelDataType target) {
+    DataType from = TypeMapping.dataType(source);
+    DataType to = TypeMapping.dataType(target);
+    return !(source instanceof ReferenceSqlType || target instanceof ReferenceSqlType)
+        && ((from.kind() == TypeKind.VARCHAR && to.equals(DataType.VARCHAR))
+            || (from.isNumeric()
+                && to.isNumeric()
+                && from.kind() != TypeKind.EXTENDED
+                && to.kind() != TypeKind.EXTENDED
+                && RexUtil.isLosslessCast(source, target)));
+  }
+}

@@ -1,0 +1,134 @@
+package io.phenixdb.planner.binder.value;
+
+import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.WiderTypes;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one rule for values that must share a type: the results of CASE, the arguments of COALESCE,
+ * the elements of an array, and the columns of VALUES and of set operations. Confined to one
+ * statement.
+ */
+public final class CommonTypes {
+  private final Coercion coercion;
+  private final Expressions make;
+
+  /** The rule over a statement's conversions. */
+  public CommonTypes(Coercion coercion) {
+    this.coercion = coercion;
+    this.make = coercion.make();
+  }
+
+  /**
+   * The values in their common type.
+   *
+   * @param construct what they are part of, for the error
+   * @throws DatabaseException 42804 if they have none
+   */
+  public List<RexNode> unify(List<RexNode> values, String construct, SqlNode place) {
+    RelDataType known = null;
+    for (RexNode value : values) {
+      known =
+          Expressions.isFlexible(value) ? known : require(known, value.getType(), construct, place);
+    }
+    if (known == null && values.stream().allMatch(RexLiteral::isNullLiteral)) {
+      return values;
+    }
+    List<RexNode> typed = read(values, known == null ? make.type(DataType.VARCHAR, false) : known);
+    RelDataType common = known;
+    for (RexNode value : typed) {
+      common =
+          Expressions.isFlexible(value)
+              ? common
+              : require(common, value.getType(), construct, place);
+    }
+    RelDataType result = Objects.requireNonNull(common);
+    return typed.stream().map(value -> coercion.convert(value, result)).toList();
+  }
+
+  /** Types the untyped values. If a string is no scalar of the type, all strings stay text. */
+  private List<RexNode> read(List<RexNode> values, RelDataType known) {
+    try {
+      return values.stream().map(value -> coercion.like(value, known)).toList();
+    } catch (DatabaseException invalid) {
+      if (!invalid.state().code().startsWith("22")
+          || !isTextLeniently(TypeMapping.dataType(known))) {
+        throw invalid;
+      }
+      return values.stream().map(coercion::resolved).toList();
+    }
+  }
+
+  private static boolean isTextLeniently(DataType type) {
+    return type.isNumeric()
+        || Casts.isMoment(type)
+        || type.kind() == TypeKind.BOOLEAN
+        || type.kind() == TypeKind.TIME;
+  }
+
+  private RelDataType require(
+      @Nullable RelDataType left, RelDataType right, String construct, SqlNode place) {
+    RelDataType common = left == null ? right : of(left, right);
+    if (common != null) {
+      return common;
+    }
+    DataType first = TypeMapping.dataType(Objects.requireNonNull(left));
+    DataType second = TypeMapping.dataType(right);
+    boolean lenient =
+        (Casts.isText(first) || Casts.isText(second))
+            && CastContext.LENIENT.allows(Casts.context(first, DataType.VARCHAR))
+            && CastContext.LENIENT.allows(Casts.context(second, DataType.VARCHAR));
+    if (!lenient) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          construct + " types " + first + " and " + second + " cannot be matched");
+    }
+    return make.type(DataType.VARCHAR, false);
+  }
+
+  /** The type that both convert to implicitly, or null. */
+  public @Nullable RelDataType of(RelDataType left, RelDataType right) {
+    if (left.equals(right) || left.equals(make.type(right, left.isNullable()))) {
+      return left;
+    }
+    DataType first = TypeMapping.dataType(left);
+    DataType second = TypeMapping.dataType(right);
+    if (first.kind() == TypeKind.INTERVAL_MICROS && second.kind() == TypeKind.INTERVAL_MICROS) {
+      return IntervalTypes.union(make, left, right);
+    }
+    DataType common = WiderTypes.of(first, second);
+    return common == null ? null : make.type(common, false);
+  }
+
+  /** The type of a value, or null if it can take any. */
+  static @Nullable RelDataType known(RexNode value) {
+    return typeOf(value).kind() == TypeKind.NULL ? null : value.getType();
+  }
+
+  /** Gives each column of some rows its common type, in place. */
+  public void unifyColumns(List<List<RexNode>> rows, String construct, SqlNode place) {
+    for (int i = 0; i < rows.getFirst().size(); i++) {
+      int column = i;
+      Iterator<RexNode> unified =
+          unify(rows.stream().map(row -> row.get(column)).toList(), construct, place).iterator();
+      rows.forEach(row -> row.set(column, unified.next()));
+    }
+  }
+}

@@ -1,0 +1,314 @@
+package io.phenixdb.planner.binder.value;
+
+import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+
+import io.phenixdb.parser.expression.IntervalLiterals;
+import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.TimeBucketCalls;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.DatetimeField;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
+/** Functions of dates and times that take a field name or stand for others. Stateless. */
+final class DatetimeForms {
+  private DatetimeForms() {}
+
+  static void addTo(Map<String, Form> forms) {
+    forms.put("EXTRACT", Form.of(2, DatetimeForms::extract));
+    forms.put("DATE_PART", Form.of(2, DatetimeForms::extract));
+    for (String field : List.of("YEAR", "QUARTER", "MONTH", "WEEK", "HOUR", "MINUTE", "SECOND")) {
+      forms.put(field, part(field, 0));
+    }
+    forms.put("DAYOFMONTH", part("DAY", 0));
+    forms.put("DAYOFYEAR", part("DOY", 0));
+    forms.put("DAYOFWEEK", part("DOW", 1));
+    forms.put(
+        "FLOOR",
+        Form.of(
+            2,
+            (functions, call) -> functions.call(call.to("DATE_TRUNC", call.get(1), call.get(0)))));
+    forms.put(
+        "CEIL",
+        Form.of(
+            2,
+            (functions, call) -> functions.call(call.to("DATE_CEIL", call.get(1), call.get(0)))));
+    forms.put(
+        "TIMESTAMPADD",
+        Form.of(
+            3,
+            (functions, call) ->
+                functions.call(
+                    call.to("+", call.get(2), units(functions, call, call.text(0), call.get(1))))));
+    forms.put(
+        "INTERVAL",
+        Form.of(2, (functions, call) -> units(functions, call, call.text(1), call.get(0))));
+    forms.put("TIME_BUCKET", DatetimeForms::bucket);
+    forms.put(TimeBucketCalls.WITH_ORIGIN, DatetimeForms::bucket);
+    forms.put("TIME_BUCKETS", DatetimeForms::buckets);
+    forms.put("DATE_TRUNC", Form.of(2, DatetimeForms::ofInstant));
+    forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
+    forms.put("MAKE_INTERVAL", DatetimeForms::interval);
+    forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
+    forms.put("TIMESTAMPTZ", DatetimeForms::instant);
+    forms.put("OVERLAPS", Form.of(4, DatetimeForms::overlaps));
+    for (String name :
+        List.of("CURRENT_TIME", "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP")) {
+      forms.put(name, Form.of(1, DatetimeForms::withPrecision));
+    }
+  }
+
+  /**
+   * The result is a DECIMAL with as many fractional digits as the field has. For PostgreSQL's
+   * clients DATE_PART gives a DOUBLE, and a field with a fraction a NUMERIC.
+   */
+  private static RexNode extract(Functions functions, Call call) {
+    Expressions make = functions.make();
+    String name = call.text(0);
+    DatetimeField field = name == null ? null : DatetimeField.of(name);
+    RexNode resolved =
+        functions.declared(
+            call.to("EXTRACT", field == null ? call.get(0) : make.text(field.name()), call.get(1)));
+    if (field == null) {
+      return resolved;
+    }
+    DataType type = fieldType(field);
+    if (functions.coercion().dialect().isPostgres()) {
+      type =
+          call.name().equals("DATE_PART")
+              ? DataType.DOUBLE
+              : field.scale() == 0 || call.type(1).kind() == TypeKind.DATE
+                  ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
+                  : DataType.NUMERIC;
+    }
+    if (BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
+      return functions.coercion().convert(resolved, type);
+    }
+    return make.call(
+        DatetimeFunction.EXTRACT, make.type(type, true), ((RexCall) resolved).getOperands());
+  }
+
+  /**
+   * For PostgreSQL's clients a date as the second argument is its midnight in the session's zone.
+   */
+  private static @Nullable RexNode ofInstant(Functions functions, Call call) {
+    return functions.coercion().dialect().isPostgres() && call.type(1).kind() == TypeKind.DATE
+        ? functions.declared(
+            call.to(
+                call.name(),
+                call.get(0),
+                functions.coercion().convert(call.get(1), DataType.TIMESTAMP_TZ)))
+        : null;
+  }
+
+  /** A cast, or {@code timestamptz(date, time)}; a time without a zone is one of the session's. */
+  private static RexNode instant(Functions functions, Call call) {
+    if (call.size() == 1) {
+      RelDataType type = functions.make().type(DataType.TIMESTAMP_TZ, false);
+      return functions.coercion().cast(call.get(0), type, false, call.place());
+    }
+    if (call.size() != 2
+        || call.type(0).kind() != TypeKind.DATE
+        || !(call.type(1).kind() == TypeKind.TIME || call.type(1).is(ExtendedKind.TIMETZ))) {
+      throw call.undefined();
+    }
+    return functions.coercion().convert(functions.call(call.renamed("+")), DataType.TIMESTAMP_TZ);
+  }
+
+  private static DataType fieldType(DatetimeField field) {
+    return DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, field.scale());
+  }
+
+  /** A function such as YEAR(d), whose result is a whole number. */
+  private static Form part(String field, int added) {
+    return Form.of(
+        1,
+        (functions, call) -> {
+          Expressions make = functions.make();
+          RexNode value =
+              functions.call(
+                  call.to(
+                      "FLOOR",
+                      extract(functions, call.to("EXTRACT", make.text(field), call.get(0)))));
+          RexNode whole = functions.coercion().convert(value, DataType.BIGINT);
+          return added == 0 ? whole : functions.call(call.to("+", whole, make.integer(added)));
+        });
+  }
+
+  /** An interval of a number of units. */
+  private static RexNode units(
+      Functions functions, Call call, @Nullable String unit, RexNode count) {
+    if (unit == null) {
+      throw call.undefined();
+    }
+    DatetimeField field = DatetimeField.of(unit);
+    String length =
+        field == DatetimeField.QUARTER ? "3 months" : "1 " + field.name().toLowerCase(Locale.ROOT);
+    RexNode one =
+        functions
+            .coercion()
+            .literals()
+            .interval(IntervalLiterals.parse(call.place().getParserPosition(), length), false);
+    return functions.call(
+        call.to(
+            "*",
+            one,
+            functions.coercion().like(count, functions.make().type(DataType.INTEGER, false))));
+  }
+
+  /** Arguments: width, time [, zone] [, origin] [, offset]; or width, integer [, offset]. */
+  private static RexNode bucket(Functions functions, Call call) {
+    Coercion coercion = functions.coercion();
+    Expressions make = functions.make();
+    if (call.size() < 2 || call.type(0).isNumeric() || call.type(1).isNumeric()) {
+      return functions.declared(call.renamed("TIME_BUCKET"));
+    }
+    RelDataType interval = make.type(DataType.INTERVAL_MICROS, false);
+    RexNode time =
+        Expressions.isFlexible(call.get(1))
+            ? coercion.convert(call.get(1), DataType.TIMESTAMP)
+            : call.get(1);
+    List<RexNode> arguments = new ArrayList<>(List.of(coercion.like(call.get(0), interval), time));
+    for (int i = 2; i < call.size(); i++) {
+      boolean zone = i == 2 && !call.name().equals(TimeBucketCalls.WITH_ORIGIN);
+      boolean offset = arguments.stream().skip(2).anyMatch(given -> Casts.isMoment(typeOf(given)));
+      arguments.add(
+          zone
+              ? coercion.resolved(call.get(i))
+              : coercion.like(call.get(i), offset ? interval : time.getType()));
+    }
+    return functions.declared(new Call("TIME_BUCKET", arguments, call.place()));
+  }
+
+  /** Arguments: first moment, last moment, width [, zone]. */
+  private static RexNode buckets(Functions functions, Call call) {
+    Coercion coercion = functions.coercion();
+    Expressions make = functions.make();
+    List<RexNode> arguments =
+        new ArrayList<>(
+            new CommonTypes(coercion)
+                .unify(call.arguments().subList(0, 2), "TIME_BUCKET_GAPFILL", call.place()));
+    RelDataType type = arguments.getFirst().getType();
+    arguments.add(
+        coercion.like(
+            call.get(2),
+            typeOf(arguments.getFirst()).isNumeric()
+                ? type
+                : make.type(DataType.INTERVAL_MICROS, false)));
+    call.arguments().stream().skip(3).map(coercion::resolved).forEach(arguments::add);
+    return make.call(DatetimeFunction.TIME_BUCKETS, make.type(make.arrayOf(type), true), arguments);
+  }
+
+  /** The parts of a moment in a zone, which is the session's unless it is given. */
+  private static @Nullable RexNode moment(Functions functions, Call call) {
+    int parts = 6;
+    if (call.size() != parts && call.size() != parts + 1) {
+      return null;
+    }
+    RexNode local =
+        functions.call(
+            new Call("MAKE_TIMESTAMP", call.arguments().subList(0, parts), call.place()));
+    if (call.size() > parts) {
+      // In the text of a moment a bare offset has the sign of ISO 8601.
+      RexNode text = functions.call(call.to("||", local, functions.make().text(" ")));
+      local = functions.call(call.to("||", text, call.get(parts)));
+    }
+    return functions.coercion().convert(local, DataType.TIMESTAMP_TZ);
+  }
+
+  /**
+   * Arguments: the ends of two periods; the second of each may be its length. A period holds its
+   * first moment and not its last, and one without length is a moment.
+   */
+  private static RexNode overlaps(Functions functions, Call call) {
+    Expressions make = functions.make();
+    List<RexNode> given = new ArrayList<>(call.arguments());
+    for (int end = 1; end < given.size(); end += 2) {
+      DataType type = typeOf(given.get(end));
+      if (Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL)) {
+        given.set(end, functions.call(call.to("+", given.get(end - 1), given.get(end))));
+      }
+    }
+    List<RexNode> ends =
+        new CommonTypes(functions.coercion()).unify(given, "OVERLAPS", call.place());
+    ends.forEach(end -> Expressions.repeatable(end, call.place()));
+    Comparisons comparisons = new Comparisons(functions.coercion());
+    BinaryOperator<RexNode> before =
+        (left, right) -> comparisons.compare(SqlKind.LESS_THAN, left, right, call.place());
+    List<RexNode> starts = new ArrayList<>();
+    List<RexNode> stops = new ArrayList<>();
+    for (int first = 0; first < ends.size(); first += 2) {
+      RexNode reversed = before.apply(ends.get(first + 1), ends.get(first));
+      starts.add(functions.call(call.to("LEAST", ends.get(first), ends.get(first + 1))));
+      stops.add(
+          make.choice(
+              List.of(reversed, make.not(reversed)),
+              List.of(
+                  ends.get(first),
+                  ends.get(first + 1),
+                  make.builder().makeNullLiteral(ends.get(first).getType()))));
+    }
+    return make.or(
+        List.of(
+            comparisons.compare(SqlKind.EQUALS, starts.get(0), starts.get(1), call.place()),
+            make.and(
+                List.of(
+                    before.apply(starts.get(0), starts.get(1)),
+                    before.apply(starts.get(1), stops.get(0)))),
+            make.and(
+                List.of(
+                    before.apply(starts.get(1), starts.get(0)),
+                    before.apply(starts.get(0), stops.get(1))))));
+  }
+
+  /** {@code CURRENT_TIMESTAMP(3)} and its kin. */
+  private static @Nullable RexNode withPrecision(Functions functions, Call call) {
+    if (!(Literals.inspect(call.get(0)) instanceof Number digits)
+        || !Casts.isInteger(call.type(0))) {
+      return null;
+    }
+    RexNode now = functions.declared(call.to(call.name()));
+    int precision = Math.clamp(digits.intValue(), 0, DatetimeField.MAX_SCALE);
+    return functions
+        .coercion()
+        .convert(now, new DataType(typeOf(now).kind(), precision, 0, null, null));
+  }
+
+  /**
+   * Arguments: years, months, weeks, days, hours, minutes, seconds. The result has the narrowest
+   * type for the fields that are given, as a literal has.
+   */
+  private static RexNode interval(Functions functions, Call call) {
+    Expressions make = functions.make();
+    RexNode interval = functions.declared(call);
+    BiPredicate<Integer, Integer> given =
+        (from, to) ->
+            call.arguments().stream()
+                .limit(to)
+                .skip(from)
+                .anyMatch(argument -> !argument.equals(make.integer(0)));
+    if (functions.coercion().dialect().isPostgres()) {
+      return interval;
+    }
+    boolean dayTime = given.test(2, 7);
+    if (given.test(0, 2)) {
+      return dayTime ? interval : functions.coercion().convert(interval, DataType.INTERVAL_MONTH);
+    }
+    return functions
+        .coercion()
+        .convert(interval, IntervalTypes.of(make, given.test(2, 4), given.test(4, 7) || !dayTime));
+  }
+}

@@ -1,0 +1,50 @@
+package io.phenixdb.planner.binder.value;
+
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.List;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Conversions between text and the types that PostgreSQL's catalog shows by name: {@code regclass}
+ * and its kin, {@code int2vector} and {@code oidvector}. Stateless.
+ */
+public final class ObjectNames {
+  private ObjectNames() {}
+
+  /** Whether values of a type leave a query as text. */
+  public static boolean isShownAsText(RelDataType type) {
+    return type instanceof ReferenceSqlType || type instanceof ZeroBasedSqlType;
+  }
+
+  /** The conversion, or null if it is none of these. */
+  static @Nullable RexNode converted(
+      Coercion coercion, RexNode value, RelDataType target, boolean safe) {
+    Expressions make = coercion.make();
+    PostgresType to = ReferenceSqlType.reference(target);
+    if (to != null && Casts.isText(Expressions.typeOf(value))) {
+      return make.call(
+          CatalogFunction.OBJECT_OID,
+          make.type(target, true),
+          List.of(make.text(to.typeName()), value, make.truth(safe)));
+    }
+    if (!isShownAsText(value.getType()) || !Casts.isText(TypeMapping.dataType(target))) {
+      return null;
+    }
+    PostgresType from = ReferenceSqlType.reference(value.getType());
+    RexNode text =
+        from == null
+            ? make.call(ArrayFunction.ARRAY_TO_STRING, DataType.VARCHAR, value, make.text(" "))
+            : make.call(
+                CatalogFunction.OBJECT_NAME, DataType.VARCHAR, make.text(from.typeName()), value);
+    return coercion.convert(text, target);
+  }
+}

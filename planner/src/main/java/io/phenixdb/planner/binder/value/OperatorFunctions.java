@@ -1,0 +1,84 @@
+package io.phenixdb.planner.binder.value;
+
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.Map;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+
+/**
+ * The functions behind PostgreSQL's operators, such as {@code int4pl} and {@code texteq}.
+ * Stateless.
+ */
+final class OperatorFunctions {
+
+  private static final Map<String, DataType> NUMBERS =
+      Map.of(
+          "INT2", DataType.SMALLINT,
+          "INT4", DataType.INTEGER,
+          "INT8", DataType.BIGINT,
+          "FLOAT4", DataType.REAL,
+          "FLOAT8", DataType.DOUBLE);
+  private static final Map<String, String> ARITHMETIC =
+      Map.of("PL", "+", "MI", "-", "MUL", "*", "DIV", "/");
+  private static final Map<String, String> OF_NUMERICS =
+      Map.of("ADD", "+", "SUB", "-", "MUL", "*", "DIV", "/");
+  private static final Map<String, SqlKind> COMPARISONS =
+      Map.of(
+          "EQ", SqlKind.EQUALS,
+          "NE", SqlKind.NOT_EQUALS,
+          "LT", SqlKind.LESS_THAN,
+          "LE", SqlKind.LESS_THAN_OR_EQUAL,
+          "GT", SqlKind.GREATER_THAN,
+          "GE", SqlKind.GREATER_THAN_OR_EQUAL);
+
+  private OperatorFunctions() {}
+
+  static void addTo(Map<String, Form> forms) {
+    NUMBERS.forEach((prefix, type) -> {
+      ARITHMETIC.forEach((suffix, symbol) -> forms.put(prefix + suffix, operator(symbol, type)));
+      addComparisons(forms, prefix, type);
+    });
+    OF_NUMERICS.forEach(
+        (suffix, symbol) -> forms.put("NUMERIC_" + suffix, operator(symbol, DataType.NUMERIC)));
+    addComparisons(forms, "NUMERIC_", DataType.NUMERIC);
+    addComparisons(forms, "BOOL", DataType.BOOLEAN);
+    addComparisons(forms, "TEXT_", DataType.VARCHAR);
+    forms.put("TEXTEQ", forms.remove("TEXT_EQ"));
+    forms.put("TEXTNE", forms.remove("TEXT_NE"));
+    forms.put("TEXTCAT", operator("||", DataType.VARCHAR));
+  }
+
+  private static Form operator(String symbol, DataType type) {
+    return Form.of(
+        2,
+        (functions, call) ->
+            functions.call(
+                call.to(
+                    symbol, operand(functions, call, 0, type), operand(functions, call, 1, type))));
+  }
+
+  private static void addComparisons(Map<String, Form> forms, String prefix, DataType type) {
+    COMPARISONS.forEach((suffix, kind) ->
+        forms.put(
+            prefix + suffix,
+            Form.of(
+                2,
+                (functions, call) ->
+                    new Comparisons(functions.coercion())
+                        .compare(
+                            kind,
+                            operand(functions, call, 0, type),
+                            operand(functions, call, 1, type),
+                            call.place()))));
+  }
+
+  private static RexNode operand(Functions functions, Call call, int index, DataType type) {
+    if (!Expressions.isFlexible(call.get(index))
+        && !CastContext.IMPLICIT.allows(Casts.context(call.type(index), type))) {
+      throw call.undefined();
+    }
+    return functions.coercion().convert(call.get(index), type);
+  }
+}

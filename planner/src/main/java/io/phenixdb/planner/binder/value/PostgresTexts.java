@@ -1,0 +1,78 @@
+package io.phenixdb.planner.binder.value;
+
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+
+/**
+ * Gives PostgreSQL's clients its texts of the values that the console writes in another way.
+ * Stateless.
+ */
+final class PostgresTexts {
+  private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "FORMAT");
+  private static final Set<String> OF_JSON =
+      Set.of(
+          "TO_JSON",
+          "TO_JSONB",
+          "JSON_BUILD_ARRAY",
+          "JSONB_BUILD_ARRAY",
+          "JSON_BUILD_OBJECT",
+          "JSONB_BUILD_OBJECT");
+
+  private PostgresTexts() {}
+
+  /** Whether the text of a value differs. */
+  static boolean differs(RexNode value) {
+    DataType type = Expressions.typeOf(value);
+    return isInterval(type)
+        || type.layout() == Layout.DOUBLE
+        || type.kind() == TypeKind.VECTOR
+        || type.is(ExtendedKind.VECTOR)
+        || type.is(ExtendedKind.HALFVEC)
+        || (type.kind() == TypeKind.ARRAY && !ObjectNames.isShownAsText(value.getType()));
+  }
+
+  /** The text of a value. */
+  static RexNode of(Expressions make, RexNode value) {
+    return make.call(ValueFunction.POSTGRES_TEXT, DataType.VARCHAR, value);
+  }
+
+  /**
+   * A call of a function that writes its arguments, with the client's texts for those that differ.
+   */
+  static Call written(Coercion coercion, Call call) {
+    boolean texts = coercion.dialect().isPostgres() && OF_TEXTS.contains(call.name());
+    if (!texts && !OF_JSON.contains(call.name())) {
+      return call;
+    }
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    // A separator or a format is an ordinary text argument.
+    int first = texts && !call.name().equals("CONCAT") ? Math.min(1, arguments.size()) : 0;
+    arguments.subList(first, arguments.size()).replaceAll(value -> written(coercion, value, texts));
+    return new Call(call.name(), arguments, call.place());
+  }
+
+  /** A function writes a BOOLEAN, a CHAR or an INET as a result has it, not as a cast does. */
+  private static RexNode written(Coercion coercion, RexNode value, boolean asText) {
+    DataType type = Expressions.typeOf(value);
+    if (asText
+        && (differs(value)
+            || type.kind() == TypeKind.BOOLEAN
+            || type.kind() == TypeKind.CHAR
+            || type.is(ExtendedKind.INET))) {
+      return of(coercion.make(), value);
+    }
+    return isInterval(type) ? coercion.convert(value, DataType.VARCHAR) : value;
+  }
+
+  private static boolean isInterval(DataType type) {
+    return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
+  }
+}

@@ -1,0 +1,348 @@
+package io.phenixdb.planner.binder.value;
+
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.jspecify.annotations.Nullable;
+
+/** Conditional functions, and functions of text and numbers that stand for others. Stateless. */
+final class ValueForms {
+  private ValueForms() {}
+
+  static void addTo(Map<String, Form> forms) {
+    forms.put(
+        "COALESCE",
+        (functions, call) ->
+            call.size() == 0 ? null : functions.make().coalesce(unified(functions, call)));
+    forms.put("GREATEST", (functions, call) -> extreme(functions, call, ValueFunction.GREATEST));
+    forms.put("LEAST", (functions, call) -> extreme(functions, call, ValueFunction.LEAST));
+    forms.put("NULLIF", Form.of(2, ValueForms::nullIf));
+    forms.put("TRIM", Form.of(3, ValueForms::trim));
+    forms.put(
+        "STRPOS",
+        Form.of(
+            2, (functions, call) -> functions.call(call.to("POSITION", call.get(1), call.get(0)))));
+    forms.put("SUBSTRING", ValueForms::substring);
+    forms.put(
+        "BIT_LENGTH",
+        Form.of(
+            1,
+            (functions, call) ->
+                Casts.context(call.type(0), DataType.VARBIT) == CastContext.IMPLICIT
+                        && !Expressions.isFlexible(call.get(0))
+                    ? null
+                    : functions.call(
+                        call.to(
+                            "*",
+                            functions.declared(call.renamed("OCTET_LENGTH")),
+                            functions.make().integer(Byte.SIZE)))));
+    forms.put("OCTET_LENGTH", Form.of(1, ValueForms::octetsWithPadding));
+    forms.put(
+        "QUOTE_NULLABLE",
+        Form.of(
+            1,
+            (functions, call) ->
+                functions
+                    .make()
+                    .coalesce(
+                        List.of(
+                            functions.call(call.renamed("QUOTE_LITERAL")),
+                            functions.make().text("NULL")))));
+
+    forms.put(
+        "ARRAY_SUBSCRIPTS",
+        Form.of(
+            2,
+            (functions, call) ->
+                call.get(0).getType() instanceof ZeroBasedSqlType
+                    ? functions.declared(
+                        call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
+                    : null));
+    forms.put("SERIES", ValueForms::series);
+    forms.put("ARRAY_FILL", ValueForms::filled);
+    forms.put("QUOTE_LITERAL", Form.of(1, ValueForms::quoted));
+    forms.put("TIMEOFDAY", Form.of(0, ValueForms::timeOfDay));
+    forms.put(
+        "DIV",
+        Form.of(
+            2,
+            (functions, call) ->
+                call.arguments().stream()
+                        .anyMatch(value ->
+                            Expressions.isFlexible(value)
+                                || Expressions.typeOf(value).layout() == Layout.DOUBLE
+                                || Expressions.typeOf(value).isCharacter()
+                                || Expressions.typeOf(value).extension() != null)
+                    ? ofNumerics(functions, call)
+                    : null));
+    for (String name : List.of("ROUND", "TRUNC")) {
+      forms.put(
+          name,
+          Form.of(
+              2,
+              (functions, call) ->
+                  functions.coercion().dialect().isPostgres()
+                          && (Casts.isInteger(call.type(0))
+                              || call.type(0).kind() == TypeKind.DECIMAL)
+                          && !hasDigits(call)
+                      ? functions.declared(
+                          call.to(
+                              name,
+                              functions.coercion().convert(call.get(0), DataType.NUMERIC),
+                              call.get(1)))
+                      : null));
+    }
+    for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
+      forms.put(name, ValueForms::exactly);
+    }
+    forms.put("AGE", ValueForms::age);
+    for (ExtendedKind kind :
+        List.of(ExtendedKind.INET, ExtendedKind.CIDR, ExtendedKind.MACADDR, ExtendedKind.CITEXT)) {
+      forms.put(
+          kind.name(),
+          Form.of(
+              1,
+              (functions, call) ->
+                  functions
+                      .coercion()
+                      .cast(
+                          call.get(0),
+                          functions.make().type(DataType.of(kind), false),
+                          false,
+                          call.place())));
+    }
+  }
+
+  /** Arguments: value, lengths. Several dimensions are calls within each other. */
+  private static @Nullable RexNode filled(Functions functions, Call call) {
+    List<RexNode> lengths = call.size() == 2 ? functions.make().elements(call.get(1)) : null;
+    if (lengths == null || lengths.size() < 2) {
+      return null;
+    }
+    RexNode array = call.get(0);
+    for (RexNode length : lengths.reversed()) {
+      array =
+          functions.declared(
+              call.to(
+                  call.name(), array, functions.make().array(length.getType(), List.of(length))));
+    }
+    return array;
+  }
+
+  /** A value of any type is quoted as its text. */
+  private static RexNode quoted(Functions functions, Call call) {
+    return functions.declared(
+        call.to(call.name(), functions.coercion().convert(call.get(0), DataType.VARCHAR)));
+  }
+
+  private static RexNode timeOfDay(Functions functions, Call call) {
+    RexNode format = functions.make().text("Dy Mon DD HH24:MI:SS.US YYYY TZ");
+    return functions.call(call.to("TO_CHAR", functions.call(call.to("CLOCK_TIMESTAMP")), format));
+  }
+
+  /**
+   * For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC, as is a
+   * logarithm of integers with a base.
+   */
+  private static @Nullable RexNode exactly(Functions functions, Call call) {
+    List<DataType> types = call.arguments().stream().map(Expressions::typeOf).toList();
+    boolean hasBase = call.name().equals("LOG") && types.size() == 2;
+    if (!functions.coercion().dialect().isPostgres()
+        || !(hasBase || types.stream().anyMatch(type -> type.kind() == TypeKind.DECIMAL))
+        || types.stream().anyMatch(type -> type.layout() == Layout.DOUBLE)) {
+      return null;
+    }
+    return ofNumerics(functions, call);
+  }
+
+  /**
+   * For PostgreSQL's clients AGE reads an untyped argument with a time zone, also beside a date.
+   */
+  private static @Nullable RexNode age(Functions functions, Call call) {
+    if (!functions.coercion().dialect().isPostgres()
+        || call.arguments().stream().allMatch(value -> Untyped.of(value) == null)
+        || call.arguments().stream()
+            .anyMatch(value ->
+                Untyped.of(value) == null && Expressions.typeOf(value).kind() != TypeKind.DATE)) {
+      return null;
+    }
+    return functions.declared(
+        new Call(
+            call.name(),
+            call.arguments().stream()
+                .map(value -> functions.coercion().convert(value, DataType.TIMESTAMP_TZ))
+                .toList(),
+            call.place()));
+  }
+
+  private static RexNode ofNumerics(Functions functions, Call call) {
+    return functions.declared(
+        new Call(
+            call.name(),
+            call.arguments().stream()
+                .map(value ->
+                    Expressions.typeOf(value).isNumeric()
+                            || Expressions.typeOf(value).isCharacter()
+                            || Expressions.isFlexible(value)
+                        ? functions.coercion().convert(value, DataType.NUMERIC)
+                        : value)
+                .toList(),
+            call.place()));
+  }
+
+  /** Whether a number has all the fractional digits that the second argument asks for. */
+  private static boolean hasDigits(Call call) {
+    return Casts.isInteger(call.type(1))
+        && Literals.inspect(call.get(1)) instanceof Number wanted
+        && wanted.longValue() <= call.type(0).scale();
+  }
+
+  private static List<RexNode> unified(Functions functions, Call call) {
+    return new CommonTypes(functions.coercion()).unify(call.arguments(), call.name(), call.place());
+  }
+
+  private static @Nullable RexNode extreme(Functions functions, Call call, ValueFunction function) {
+    if (call.size() == 0) {
+      return null;
+    }
+    List<RexNode> values = unified(functions, call);
+    return functions
+        .make()
+        .call(
+            function,
+            functions.make().type(values.getFirst().getType(), Expressions.anyNullable(values)),
+            values);
+  }
+
+  private static RexNode nullIf(Functions functions, Call call) {
+    Expressions make = functions.make();
+    Comparisons.Pair pair =
+        new Comparisons(functions.coercion())
+            .comparable(SqlKind.EQUALS, call.get(0), call.get(1), call.place());
+    boolean unpadded =
+        call.type(0).kind() == TypeKind.CHAR
+            && !Expressions.isFlexible(call.get(1))
+            && call.type(1).kind() == TypeKind.VARCHAR;
+    RexNode first = unpadded ? pair.left() : call.get(0);
+    if (!Expressions.isFlexible(first)
+        && !pair.left().equals(first)
+        && RexUtil.isDeterministic(first)
+        && RexUtil.SubQueryFinder.find(first) == null) {
+      // A value may not survive its conversion to the type of the comparison and back.
+      RexNode equal = make.condition(SqlStdOperatorTable.EQUALS, pair.left(), pair.right());
+      return make.when(make.test(SqlStdOperatorTable.IS_NOT_TRUE, equal), first);
+    }
+    RexNode result =
+        make.call(
+            LogicOperator.NULLIF,
+            make.type(pair.left().getType(), true),
+            List.of(pair.left(), pair.right()));
+    return Expressions.isFlexible(first)
+        ? result
+        : functions.coercion().convert(result, first.getType());
+  }
+
+  /** Arguments: BOTH, LEADING or TRAILING; the characters; the text. */
+  private static @Nullable RexNode trim(Functions functions, Call call) {
+    String function =
+        switch (call.text(0)) {
+          case "LEADING" -> "LTRIM";
+          case "TRAILING" -> "RTRIM";
+          case null, default -> "BTRIM";
+        };
+    return functions.call(call.to(function, call.get(2), call.get(1)));
+  }
+
+  /** With text as its second argument it extracts what a pattern matches. */
+  private static @Nullable RexNode substring(Functions functions, Call call) {
+    boolean pattern =
+        call.size() > 1
+            && call.type(0).kind() != TypeKind.VARBINARY
+            && call.type(0).kind() != TypeKind.VECTOR
+            && !call.type(0).is(ExtendedKind.VARBIT)
+            && call.arguments().stream()
+                .skip(1)
+                .allMatch(
+                    each -> Untyped.textOf(each) != null || Casts.isText(Expressions.typeOf(each)));
+    if (!pattern) {
+      return null;
+    }
+    return call.size() == 2
+        ? functions.call(
+            call.to(
+                "ITEM", functions.call(call.renamed("REGEXP_MATCH")), functions.make().integer(1)))
+        : functions.call(call.renamed("SUBSTRING_SIMILAR"));
+  }
+
+  /** The values of GENERATE_SERIES as an array. Arguments: first, last [, step]. */
+  private static @Nullable RexNode series(Functions functions, Call call) {
+    if (call.size() < 2 || call.size() > 3) {
+      throw call.renamed("GENERATE_SERIES").undefined();
+    }
+    Coercion coercion = functions.coercion();
+    Expressions make = functions.make();
+    boolean ofTime =
+        call.size() == 3
+            && !call.type(2).isNumeric()
+            && !call.type(0).isNumeric()
+            && !call.type(1).isNumeric()
+            && call.arguments().stream().anyMatch(each -> !Expressions.isFlexible(each));
+    List<RexNode> values = new ArrayList<>(call.arguments().subList(0, ofTime ? 2 : call.size()));
+    if (values.stream().allMatch(Expressions::isFlexible)) {
+      values.replaceAll(
+          value -> coercion.convert(value, ofTime ? DataType.TIMESTAMP_TZ : DataType.INTEGER));
+    }
+    values =
+        new ArrayList<>(new CommonTypes(coercion).unify(values, "GENERATE_SERIES", call.place()));
+    DataType type = Expressions.typeOf(values.getFirst());
+    if (ofTime) {
+      RexNode step = coercion.like(call.get(2), make.type(DataType.INTERVAL_MICROS, false));
+      boolean narrow =
+          Casts.isInterval(Expressions.typeOf(step)) && !IntervalTypes.hasTime(step.getType());
+      if (type.kind() == TypeKind.DATE && (!narrow || functions.context().dialect().isPostgres())) {
+        values.replaceAll(value -> coercion.convert(value, DataType.TIMESTAMP_TZ));
+      }
+      values.add(Expressions.isFlexible(step) ? make.nullOf(DataType.INTERVAL_MICROS) : step);
+    } else if (type.isNumeric() && !Casts.isInteger(type)) {
+      values.replaceAll(value -> coercion.convert(value, DataType.NUMERIC));
+    }
+    if (!type.isNumeric() && !Casts.isMoment(type)) {
+      throw call.renamed("GENERATE_SERIES").undefined();
+    }
+    return make.call(
+        ArrayFunction.SERIES,
+        make.type(
+            make.types().createArrayType(make.type(values.getFirst().getType(), false), -1), true),
+        values);
+  }
+
+  /** The blanks that pad a CHAR take up bytes. */
+  private static @Nullable RexNode octetsWithPadding(Functions functions, Call call) {
+    if (call.type(0).kind() != TypeKind.CHAR) {
+      return null;
+    }
+    Expressions make = functions.make();
+    RexNode padded =
+        make.call(
+            TextFunction.BLANK_PADDED,
+            DataType.VARCHAR,
+            call.get(0),
+            make.integer(call.type(0).precision()));
+    return functions.declared(call.to(call.name(), padded));
+  }
+}

@@ -1,4 +1,0 @@
-package io.phenixdb.planner.builtin;
-
-/** A function whose declaration and computation stand in one file of a {@link FunctionLibrary}. */
-public non-sealed interface LibraryFunction extends ExtendedFunction {}

@@ -1,0 +1,39 @@
+package io.phenixdb.planner.cache.parameter;
+
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlNode;
+
+/**
+ * Types that parameters have in place of those that their statement infers. Immutable.
+ *
+ * @param types by the parameters' indexes
+ */
+public record ParameterCasts(Map<Integer, DataType> types) {
+  /** Every parameter has the inferred type. */
+  public static final ParameterCasts NONE = new ParameterCasts(Map.of());
+
+  public ParameterCasts {
+    types = Map.copyOf(types);
+  }
+
+  /** These casts and others, which replace those of the same parameters. */
+  public ParameterCasts with(Map<Integer, DataType> others) {
+    Map<Integer, DataType> all = new HashMap<>(types);
+    all.putAll(others);
+    return new ParameterCasts(all);
+  }
+
+  /** The node that stands for a parameter: the parameter itself, or its cast. */
+  public SqlNode apply(SqlDynamicParam parameter) {
+    DataType type = types.get(parameter.getIndex());
+    // The context completes the dimension of a vector.
+    boolean open =
+        type == null || type.equals(DataType.OPEN_VECTOR) || type.equals(DataType.OPEN_HALFVEC);
+    return open ? parameter : Trees.cast(parameter, Objects.requireNonNull(type));
+  }
+}

@@ -1,0 +1,129 @@
+package io.phenixdb.planner.catalog.builtin;
+
+import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
+import static io.phenixdb.planner.catalog.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.TIMESTAMP_TZ;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
+
+import io.phenixdb.storage.column.type.DataType;
+
+/**
+ * PostgreSQL's functions about the objects of the database. An argument that stands for an object
+ * is its OID or, in a text, its name.
+ */
+public enum CatalogFunction implements ScalarFunction {
+  /**
+   * Arguments: a type such as regclass, a name or OID in a text [, whether NULL stands for what
+   * does not exist]; the OID.
+   */
+  OBJECT_OID(about(takes(VARCHAR, VARCHAR, BOOLEAN).requiring(2), BIGINT).hidden()),
+  /** Arguments: a type such as regclass, an OID; the name, or the number of what has none. */
+  OBJECT_NAME(about(takes(VARCHAR, BIGINT), VARCHAR).hidden()),
+  /** Arguments: a type, its modifier or NULL; the type in SQL. */
+  FORMAT_TYPE(about(takes(ANY, INTEGER), VARCHAR).seesNulls()),
+  PG_GET_CONSTRAINTDEF(about(takes(ANY, BOOLEAN).requiring(1), VARCHAR)),
+  /** Arguments: an index [, a column of it from 1 or 0 for all, whether it is to look nice]. */
+  PG_GET_INDEXDEF(about(takes(ANY, INTEGER, BOOLEAN).requiring(1), VARCHAR)),
+  PG_GET_VIEWDEF(about(takes(ANY, ANY).requiring(1), VARCHAR)),
+  /** Arguments: an expression of the catalog, the table that it is about. */
+  PG_GET_EXPR(about(takes(VARCHAR, ANY, BOOLEAN).requiring(2), VARCHAR)),
+  /** The rule that makes a view what it is. */
+  PG_GET_RULEDEF(about(takes(ANY, BOOLEAN).requiring(1), VARCHAR)),
+  PG_GET_TRIGGERDEF(about(takes(ANY, BOOLEAN).requiring(1), VARCHAR)),
+  PG_GET_FUNCTIONDEF(about(takes(ANY), VARCHAR)),
+  /** What stands behind a function's head in SQL; NULL where it is a text. */
+  PG_GET_FUNCTION_SQLBODY(about(takes(ANY), VARCHAR)),
+  PG_GET_FUNCTION_RESULT(about(takes(ANY), VARCHAR)),
+  PG_GET_FUNCTION_ARGUMENTS(about(takes(ANY), VARCHAR)),
+  PG_GET_FUNCTION_IDENTITY_ARGUMENTS(about(takes(ANY), VARCHAR)),
+  /** Arguments: a table, a column; the sequence that feeds it. */
+  PG_GET_SERIAL_SEQUENCE(about(takes(VARCHAR, VARCHAR), VARCHAR)),
+  PG_GET_USERBYID(about(takes(BIGINT), VARCHAR)),
+  PG_TABLE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  /** Whether a schema holds the temporary tables of another session. */
+  PG_IS_OTHER_TEMP_SCHEMA(about(takes(BIGINT), BOOLEAN)),
+  /** The schema of the temporary tables of this session, or 0. */
+  PG_MY_TEMP_SCHEMA(about(takes(), BIGINT)),
+  PG_TYPE_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_FUNCTION_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_COLLATION_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_CONVERSION_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_OPCLASS_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_OPERATOR_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_OPFAMILY_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_STATISTICS_OBJ_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_TS_CONFIG_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  /** Arguments: an object [, the table of pg_catalog that lists it]. */
+  OBJ_DESCRIPTION(about(takes(ANY, VARCHAR).requiring(1), VARCHAR)),
+  SHOBJ_DESCRIPTION(about(takes(ANY, VARCHAR), VARCHAR)),
+  /** Arguments: a table, the number of a column. */
+  COL_DESCRIPTION(about(takes(ANY, INTEGER), VARCHAR)),
+  /** Arguments: the letter of a kind of object, an owner; who may do what before any GRANT. */
+  ACLDEFAULT(about(takes(VARCHAR, BIGINT), TEXTS)),
+  /** Arguments: [a role,] a table, privileges with commas between them. */
+  HAS_TABLE_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_ANY_COLUMN_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  /** Arguments: [a role,] a table, a column, privileges. */
+  HAS_COLUMN_PRIVILEGE(about(takes(ANY, ANY, ANY, VARCHAR).requiring(3), BOOLEAN)),
+  HAS_SCHEMA_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_SEQUENCE_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_DATABASE_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_FUNCTION_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_TYPE_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  HAS_LANGUAGE_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  /** Arguments: [a role,] another one, MEMBER or USAGE. */
+  PG_HAS_ROLE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  /** Bytes of a table's rows at rest [, of its part called main]. */
+  PG_RELATION_SIZE(about(takes(ANY, VARCHAR).requiring(1), BIGINT)),
+  PG_TABLE_SIZE(about(takes(ANY), BIGINT)),
+  PG_INDEXES_SIZE(about(takes(ANY), BIGINT)),
+  PG_TOTAL_RELATION_SIZE(about(takes(ANY), BIGINT)),
+  PG_DATABASE_SIZE(about(takes(ANY), BIGINT)),
+  /** Argument: whether system schemas count; where names without a schema are looked up. */
+  CURRENT_SCHEMAS(about(takes(BOOLEAN), TEXTS)),
+  PG_ENCODING_TO_CHAR(about(takes(INTEGER), VARCHAR)),
+  PG_TABLESPACE_LOCATION(about(takes(ANY), VARCHAR)),
+  PG_RELATION_IS_PUBLISHABLE(about(takes(ANY), BOOLEAN)),
+  /** The OIDs of the tables that a table is a partition of, as an array: there are none. */
+  PARTITION_ANCESTORS(about(takes(ANY), DataType.array(BIGINT)).hidden()),
+  PG_GET_STATISTICSOBJDEF_COLUMNS(about(takes(ANY), VARCHAR)),
+  /** What a table is partitioned by: none is. */
+  PG_GET_PARTKEYDEF(about(takes(ANY), VARCHAR)),
+  /** The words that are no names unless they are quoted. */
+  KEYWORDS(about(takes(), TEXTS).hidden()),
+  /** The id of this transaction, to ask later what became of it. */
+  PG_CURRENT_XACT_ID(about(takes(), BIGINT).named("PG_CURRENT_XACT_ID", "TXID_CURRENT")),
+  /** What became of a transaction; NULL when that is too long ago. */
+  PG_XACT_STATUS(about(takes(BIGINT), VARCHAR).named("PG_XACT_STATUS", "TXID_STATUS")),
+  /** Arguments: [a role, a database, a query id], each 0 for any; an empty text. */
+  PG_STAT_STATEMENTS_RESET(
+      takes(BIGINT, BIGINT, BIGINT).requiring(0).gives(VARCHAR).varying(Stability.EFFECT)),
+  PG_IS_IN_RECOVERY(about(takes(), BOOLEAN)),
+  /** When the last commit that is visible here was made; NULL where a node leads. */
+  PG_LAST_XACT_REPLAY_TIMESTAMP(about(takes(), TIMESTAMP_TZ));
+
+  private final Declaration declaration;
+
+  CatalogFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  /** What does not exist has no name, size or text: NULL. */
+  private static Declaration about(Parameters parameters, DataType result) {
+    return parameters.gives(result).nullable().varying(Stability.STATEMENT);
+  }
+
+  @Override
+  public boolean isVoid() {
+    return this == PG_STAT_STATEMENTS_RESET;
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+}

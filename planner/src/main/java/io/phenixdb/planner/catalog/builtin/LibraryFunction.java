@@ -1,0 +1,4 @@
+package io.phenixdb.planner.catalog.builtin;
+
+/** A function whose declaration and computation stand in one file of a {@link FunctionLibrary}. */
+public non-sealed interface LibraryFunction extends ExtendedFunction {}

@@ -1,0 +1,30 @@
+package io.phenixdb.planner.catalog.builtin;
+
+import static io.phenixdb.planner.catalog.builtin.Declaration.operator;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+
+/** The functions behind SHARD_OF and inside of plan fragments. */
+public enum ShardFunction implements ScalarFunction {
+  /** Argument: a row id; the number of the row's shard. */
+  SHARD_OF(takes(BIGINT).gives(INTEGER).named("$SHARD_OF").hidden()),
+  /** In a fragment. Argument: the id of a row within its shard; its id in the whole table. */
+  GLOBAL_ROW_ID(operator().varying(Stability.STATEMENT)),
+  /**
+   * In a fragment. Argument: a constant position, from 1; that value of the gather, which the
+   * coordinator has computed. It raises the error that computing the value has raised, if any.
+   */
+  GATHER_VALUE(operator().varying(Stability.STATEMENT));
+
+  private final Declaration declaration;
+
+  ShardFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+}

@@ -1,0 +1,70 @@
+package io.phenixdb.planner.catalog.system;
+
+/**
+ * The OIDs under which PostgreSQL's clients know the objects of a database: numbers of 31 bits that
+ * an object keeps across openings.
+ *
+ * <p>What has an id in the catalog has that id above {@link #FIRST_OWN}. What follows from such an
+ * object has its OID in another range, and what the catalog knows by its name alone, such as a
+ * schema or a constraint, has one that is made of the name.
+ */
+public final class ObjectIds {
+  /** Objects below are PostgreSQL's own or part of every database. */
+  public static final long FIRST_OWN = 16_384;
+
+  private static final int RANGE_BITS = 29;
+  private static final long RANGE = 1L << RANGE_BITS;
+
+  private ObjectIds() {}
+
+  /** The OID of an object by its id in the catalog. */
+  public static long of(long objectId) {
+    return FIRST_OWN + objectId;
+  }
+
+  /** The type of arrays of a type that users have defined. */
+  public static long arrayOf(long typeOid) {
+    return RANGE + typeOid;
+  }
+
+  /** The type of the elements of {@link #arrayOf} a type; 0 for an OID of anything else. */
+  public static long elementOf(long oid) {
+    return oid >= RANGE + FIRST_OWN && oid < 2 * RANGE ? oid - RANGE : 0;
+  }
+
+  /** The relation that {@link #rowOf} was made of; 0 for an OID of anything else. */
+  public static long relationOf(long oid) {
+    return oid >= 2 * RANGE && oid < 3 * RANGE ? oid - 2 * RANGE : 0;
+  }
+
+  /** The rule that makes a view what it is. */
+  public static long ruleOf(long viewOid) {
+    return RANGE / 2 + viewOid;
+  }
+
+  /** The view that {@link #ruleOf} was made of. */
+  public static long viewOf(long ruleOid) {
+    return ruleOid - RANGE / 2;
+  }
+
+  /** The type of the rows of a table or view. */
+  public static long rowOf(long relationOid) {
+    return 2 * RANGE + relationOid;
+  }
+
+  /**
+   * An OID for what has no id.
+   *
+   * @param ownerId id of the object that it belongs to, or 0
+   * @param name unique among its kind and owner
+   * @param attempt 0, or how often the result was taken already
+   */
+  public static long named(long ownerId, String name, int attempt) {
+    long hash = 0xcbf29ce484222325L + ownerId * 0x9e3779b97f4a7c15L + attempt;
+    for (int i = 0; i < name.length(); i++) {
+      hash = (hash ^ name.charAt(i)) * 0x100000001b3L;
+    }
+    hash ^= hash >>> 32;
+    return 3 * RANGE + (hash & RANGE - 1);
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * From syntax trees to logical plans: one statement's binder, relations and cluster.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.convert;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Who may do what: roles, privileges, owners and row policies.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.ddl.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Plans the statements about foreign servers, user mappings and foreign tables.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.ddl.foreign;
-
-import org.jspecify.annotations.NullMarked;

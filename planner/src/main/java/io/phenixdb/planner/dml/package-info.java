@@ -1,9 +1,0 @@
-/**
- * INSERT, UPDATE, DELETE and MERGE: each becomes a query for the rows that it writes.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.dml;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,10 @@
+/**
+ * The physical convention: relational expressions that know how to become physical plans. Uses
+ * Calcite, {@code physical} and {@code expression}.
+ *
+ * <p>Internal: not part of the public API.
+ */
+@NullMarked
+package io.phenixdb.planner.logical.convention;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package io.phenixdb.planner.logical.lookup;
+
+import io.phenixdb.storage.catalog.QualifiedName;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The relations that stored texts name, in which each has its schema before it: {@link
+ * NameQualifier} has written them so. Stateless.
+ */
+public final class RelationNames {
+  private RelationNames() {}
+
+  /** The tables, views and graphs that a query reads. */
+  public static Set<QualifiedName> of(SqlNode query) {
+    Set<QualifiedName> found = new HashSet<>();
+    replaced(
+        query,
+        name -> {
+          found.add(name);
+          return List.of(name.schema(), name.name());
+        });
+    return found;
+  }
+
+  /** Every occurrence of a relation's name in a tree, qualified or not. */
+  public static List<SqlIdentifier> in(SqlNode tree) {
+    List<SqlIdentifier> found = new ArrayList<>();
+    SqlNode unused =
+        tree.accept(
+            new TableNameShuttle() {
+              @Override
+              protected SqlIdentifier renamed(SqlIdentifier name) {
+                found.add(name);
+                return name;
+              }
+            });
+    return found;
+  }
+
+  /** A copy with other names for relations and for types of users. */
+  public static SqlNode replaced(SqlNode text, Function<QualifiedName, List<String>> names) {
+    SqlNode result = text.accept(new Replacing(names));
+    return result == null ? text : result;
+  }
+
+  private static final class Replacing extends TableNameShuttle {
+    private final Function<QualifiedName, List<String>> names;
+
+    Replacing(Function<QualifiedName, List<String>> names) {
+      this.names = names;
+    }
+
+    @Override
+    protected SqlIdentifier renamed(SqlIdentifier name) {
+      return name.names.size() == 2 ? other(name) : name;
+    }
+
+    private SqlIdentifier other(SqlIdentifier name) {
+      SqlParserPos position = name.getParserPosition();
+      String schema = name.isSimple() ? "" : name.names.get(name.names.size() - 2);
+      return new SqlIdentifier(
+          names.apply(new QualifiedName(schema, name.names.getLast())), position);
+    }
+
+    @Override
+    public @Nullable SqlNode visit(SqlDataTypeSpec type) {
+      if (!(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)) {
+        return type;
+      }
+      SqlIdentifier name = type.getTypeName();
+      SqlParserPos position = type.getParserPosition();
+      return new SqlDataTypeSpec(new SqlUserDefinedTypeNameSpec(other(name), position), position);
+    }
+  }
+}

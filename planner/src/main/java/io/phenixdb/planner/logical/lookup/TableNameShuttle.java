@@ -1,0 +1,128 @@
+package io.phenixdb.planner.logical.lookup;
+
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.tree.OnlyName;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlShuttle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a query with other names for the tables, views and graphs that it reads. What stands in
+ * FROM names them; other identifiers are columns.
+ */
+public abstract class TableNameShuttle extends SqlShuttle {
+  /** The operand of a select that holds its FROM clause. */
+  private static final int FROM_OPERAND = 2;
+
+  /** The operand of a select that holds hints; Calcite does not let it be replaced. */
+  private static final int HINTS_OPERAND = 11;
+
+  /** Calls in FROM whose first operand stands in FROM too. */
+  private static final Set<SqlKind> FROM_WRAPPERS =
+      Set.of(SqlKind.AS, SqlKind.LATERAL, SqlKind.TABLE_REF);
+
+  /** The name to write in the place of one; the same for what stays. */
+  protected abstract SqlIdentifier renamed(SqlIdentifier name);
+
+  /**
+   * What to write for a table without an alias.
+   *
+   * @param table under its new name
+   * @param name the old one
+   */
+  protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
+    return table;
+  }
+
+  @Override
+  public @Nullable SqlNode visit(SqlCall call) {
+    return switch (call) {
+      case SqlSelect select -> select(select);
+      case GraphTable graphTable -> {
+        GraphTable inner = (GraphTable) super.visit(graphTable);
+        yield inner == null
+            ? null
+            : new GraphTable(
+                inner.getParserPosition(),
+                renamed(inner.graph()),
+                inner.patterns(),
+                inner.where(),
+                inner.columns());
+      }
+      default -> super.visit(call);
+    };
+  }
+
+  private @Nullable SqlNode select(SqlSelect select) {
+    SqlSelect copy = (SqlSelect) select.clone(select.getParserPosition());
+    for (int i = 0; i < select.operandCount(); i++) {
+      SqlNode operand = select.getOperandList().get(i);
+      if (operand != null && i != FROM_OPERAND && i != HINTS_OPERAND) {
+        copy.setOperand(i, operand.accept(this));
+      }
+    }
+    SqlNode from = select.getFrom();
+    if (from != null) {
+      copy.setFrom(from(from, false));
+    }
+    return copy;
+  }
+
+  private SqlNode from(SqlNode node, boolean aliased) {
+    return switch (node) {
+      case SqlIdentifier name -> aliased ? table(name) : withoutAlias(table(name), name);
+      case SqlJoin join -> {
+        SqlJoin copy = (SqlJoin) join.clone(join.getParserPosition());
+        SqlNode condition = join.getCondition();
+        copy.setLeft(from(join.getLeft(), false));
+        copy.setRight(from(join.getRight(), false));
+        if (condition != null) {
+          copy.setOperand(5, condition.accept(this));
+        }
+        yield copy;
+      }
+      case TieredTable tiered -> {
+        TieredTable copy =
+            new TieredTable(tiered.getParserPosition(), table(tiered.table()), tiers(tiered));
+        yield aliased ? copy : withoutAlias(copy, tiered.table());
+      }
+      case PastTable past -> {
+        SqlNode moments = Objects.requireNonNull(super.visit(past));
+        PastTable copy = ((PastTable) moments).of(renamed(past.table()));
+        yield aliased ? copy : withoutAlias(copy, past.table());
+      }
+      case SqlCall call when FROM_WRAPPERS.contains(call.getKind()) -> {
+        SqlCall copy = (SqlCall) call.clone(call.getParserPosition());
+        copy.setOperand(0, from(call.operand(0), aliased || call.getKind() == SqlKind.AS));
+        yield copy;
+      }
+      default -> {
+        SqlNode result = node.accept(this);
+        yield result == null ? node : result;
+      }
+    };
+  }
+
+  private SqlIdentifier table(SqlIdentifier name) {
+    return OnlyName.like(name, renamed(name));
+  }
+
+  private static SqlNodeList tiers(TieredTable tiered) {
+    SqlParserPos position = tiered.getParserPosition();
+    List<SqlIdentifier> tiers =
+        tiered.tierNames().stream().map(tier -> new SqlIdentifier(tier, position)).toList();
+    return new SqlNodeList(tiers, position);
+  }
+}

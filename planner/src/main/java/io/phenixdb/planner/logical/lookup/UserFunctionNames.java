@@ -1,0 +1,113 @@
+package io.phenixdb.planner.logical.lookup;
+
+import io.phenixdb.planner.catalog.context.DefinitionScope;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import java.util.List;
+import java.util.Locale;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlFunctionCategory;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlUnresolvedFunction;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a call means a function that a user has created, and which one. Stateless. */
+public final class UserFunctionNames {
+  private UserFunctionNames() {}
+
+  /** The first of the {@link #candidates} of a node, or null. */
+  public static @Nullable FunctionDefinition find(SqlNode node, PlanningContext context) {
+    List<FunctionDefinition> candidates = candidates(node, context);
+    return candidates.isEmpty() ? null : candidates.getFirst();
+  }
+
+  /**
+   * The user-defined functions that a node may call, all of one schema and name. In a statement
+   * they hide the built-in function of their name. In a stored definition they do so only if they
+   * are older than the definition.
+   */
+  public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
+    if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
+      return List.of();
+    }
+    SqlIdentifier name = function.getSqlIdentifier();
+    List<String> names = name == null ? List.of(nameOf(function)) : name.names;
+    if (context.resolution().binding() instanceof Binding binding) {
+      return bound(names, binding, context);
+    }
+    List<FunctionDefinition> found = named(names, context);
+    DefinitionScope definition = context.definition();
+    if (names.size() > 1 || definition == null || found.isEmpty()) {
+      return found;
+    }
+    boolean hidesBuiltIn =
+        definition.isNewerThan(found.getFirst())
+            && definition.schemas().contains(found.getFirst().name().schema());
+    return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
+
+  /** A bound text sees only the overloads that it has called from the start. */
+  private static List<FunctionDefinition> bound(
+      List<String> names, Binding binding, PlanningContext context) {
+    String schema =
+        names.size() == 1
+            ? Catalog.DEFAULT_SCHEMA
+            : context.schemaNamed(names.get(names.size() - 2));
+    return names.size() == 1 && BuiltInNames.contains(names.getFirst())
+        ? List.of()
+        : context.catalog().overloads(new QualifiedName(schema, names.getLast())).stream()
+            .filter(each -> binding.uses(Reference.to(each.id())))
+            .toList();
+  }
+
+  /** The grammar has keywords, in upper case, for these aggregates that are not built in. */
+  private static String nameOf(SqlFunction function) {
+    return switch (function.getKind()) {
+      case GROUP_CONCAT, ARRAY_CONCAT_AGG -> function.getName().toLowerCase(Locale.ROOT);
+      default -> function.getName();
+    };
+  }
+
+  /**
+   * The functions and procedures of a name; a statement always finds those of the default schema. A
+   * temporary one needs its schema, so that it cannot replace one that a definer's function calls.
+   */
+  public static List<FunctionDefinition> named(List<String> names, PlanningContext context) {
+    Catalog catalog = context.catalog();
+    FunctionDefinition oldest =
+        context.find(
+            names,
+            name ->
+                catalog.hasFunction(name)
+                        && (names.size() > 1 || !name.schema().equals(context.temporarySchema()))
+                    ? catalog.overloads(name).getFirst()
+                    : null);
+    if (oldest != null) {
+      return catalog.overloads(oldest.name());
+    }
+    return names.size() == 1 && context.definition() == null
+        ? catalog.overloads(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()))
+        : List.of();
+  }
+
+  /** A call with the same arguments under another name. */
+  public static SqlCall renamed(SqlCall call, List<String> names) {
+    SqlParserPos position = call.getParserPosition();
+    return new SqlUnresolvedFunction(
+            new SqlIdentifier(names, position),
+            null,
+            null,
+            null,
+            null,
+            SqlFunctionCategory.USER_DEFINED_FUNCTION)
+        .createCall(call.getFunctionQuantifier(), position, call.getOperandList());
+  }
+}

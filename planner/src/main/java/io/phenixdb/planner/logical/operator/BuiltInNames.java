@@ -1,0 +1,54 @@
+package io.phenixdb.planner.logical.operator;
+
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The names of all built-in functions. Thread-safe. */
+public final class BuiltInNames {
+  /** Functions that the binder knows itself, so that no declaration has their name. */
+  private static final String OF_BINDER =
+      """
+      _pg_expandarray bit_length changes context counter_delta counter_rate date date_part dayofmonth dayofweek
+      dayofyear forecast generate_series generate_subscripts hop hour hybrid_rank interpolate json_agg
+      json_array_elements json_array_elements_text json_each json_each_text json_extract_path
+      json_extract_path_text json_object json_object_agg json_object_keys json_path_found json_table
+      json_to_recordset jsonb_agg jsonb_array_elements jsonb_array_elements_text jsonb_each
+      jsonb_each_text jsonb_extract_path jsonb_extract_path_text jsonb_object_agg
+      jsonb_object_keys jsonb_path_query jsonb_path_query_tz jsonb_to_recordset last_read last_written locf
+      make_timestamptz minute month nextval pg_get_keywords pg_listening_channels pg_options_to_table
+      pg_partition_ancestors quarter quote_nullable rand_integer regexp_matches regexp_split_to_table
+      row_to_json second session similar_rows string_to_table take_notifications tier_of tier_reason
+      time_bucket_gapfill timestampadd to_regclass to_regnamespace to_regproc to_regprocedure to_regrole
+      to_regtype tumble unnest week year
+      """;
+
+  private static final Set<String> NAMES =
+      Stream.of(
+              Arrays.asList(OF_BINDER.strip().split("\\s+")),
+              Registry.SCALARS.names(),
+              Registry.AGGREGATES.names(),
+              Registry.WINDOWS.names(),
+              ScalarFunction.all().stream()
+                  .flatMap(each -> each.declaration().written().stream())
+                  .toList())
+          .flatMap(Collection::stream)
+          .map(name -> name.toLowerCase(Locale.ROOT))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private BuiltInNames() {}
+
+  /** Whether a built-in function has this name, in any case. */
+  public static boolean contains(String name) {
+    return NAMES.contains(name.toLowerCase(Locale.ROOT));
+  }
+
+  /** All of them in lower case. */
+  public static Set<String> all() {
+    return NAMES;
+  }
+}

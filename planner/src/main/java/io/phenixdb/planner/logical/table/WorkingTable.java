@@ -1,0 +1,32 @@
+package io.phenixdb.planner.logical.table;
+
+import java.util.List;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.schema.TransientTable;
+import org.apache.calcite.schema.impl.AbstractTable;
+import org.apache.calcite.util.Pair;
+
+/** Rows that a statement computes and reads again: those of a recursive query or of WITH. */
+public final class WorkingTable extends AbstractTable implements TransientTable {
+  private final RelDataType rowType;
+
+  private WorkingTable(RelDataType rowType) {
+    this.rowType = rowType;
+  }
+
+  /** A scan of the working table with a name that is unique within its statement. */
+  public static LogicalTableScan scan(
+      RelOptCluster cluster, String name, List<RelDataType> types, List<String> columns) {
+    RelDataType rowType =
+        cluster.getTypeFactory().builder().addAll(Pair.zip(columns, types)).uniquify().build();
+    return Scans.of(cluster, List.of(name), new WorkingTable(rowType), List.of());
+  }
+
+  @Override
+  public RelDataType getRowType(RelDataTypeFactory factory) {
+    return rowType;
+  }
+}

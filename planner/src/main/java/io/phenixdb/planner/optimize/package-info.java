@@ -1,9 +1,0 @@
-/**
- * Rewriting of logical plans: subqueries, decorrelation, push-down, access paths.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.planner.optimize;
-
-import org.jspecify.annotations.NullMarked;

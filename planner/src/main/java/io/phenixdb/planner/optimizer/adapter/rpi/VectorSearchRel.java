@@ -1,0 +1,217 @@
+package io.phenixdb.planner.optimizer.adapter.rpi;
+
+import io.phenixdb.planner.logical.convention.PhenixConvention;
+import io.phenixdb.planner.logical.convention.PhenixRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.index.vector.Distance;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptCost;
+import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.SingleRel;
+import org.apache.calcite.rel.metadata.RelMetadataQuery;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * For each input row the nearest rows of a table to a vector. Output: the input's columns, then
+ * those of the access path.
+ */
+public final class VectorSearchRel extends SingleRel implements PhenixRel {
+  private final AccessPath path;
+  private final Search search;
+
+  /**
+   * What is searched.
+   *
+   * @param index or null for an exact scan
+   * @param vectorColumn ordinal in the table
+   * @param query over the input's columns
+   * @param limit rows for each input row, null for a range search
+   * @param offset rows wanted beyond the limit, or null
+   * @param radius largest distance, null for a search of the nearest
+   * @param outer whether an input row without neighbours comes out once, with NULLs
+   * @param joinCondition over input columns then the path's output columns, or null
+   * @param remark why the index is used or not
+   */
+  public record Search(
+      @Nullable VectorIndexDefinition index,
+      int vectorColumn,
+      Distance distance,
+      RexNode query,
+      @Nullable RexNode limit,
+      @Nullable RexNode offset,
+      @Nullable RexNode radius,
+      boolean radiusInclusive,
+      boolean outer,
+      @Nullable RexNode joinCondition,
+      String remark) {}
+
+  /** A search for each row of {@code input}. */
+  public VectorSearchRel(RelOptCluster cluster, RelNode input, AccessPath path, Search search) {
+    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE), input);
+    this.path = path;
+    this.search = search;
+  }
+
+  /**
+   * The same with some of the table's columns; null where a condition reads them.
+   *
+   * @param places of the columns among those of the access path
+   */
+  @Nullable VectorSearchRel withColumns(List<Integer> places) {
+    return search.joinCondition() == null
+        ? new VectorSearchRel(getCluster(), getInput(), path.withColumns(places), search)
+        : null;
+  }
+
+  @Override
+  public RelNode copy(RelTraitSet traits, List<RelNode> inputs) {
+    return new VectorSearchRel(getCluster(), inputs.get(0), path, search);
+  }
+
+  @Override
+  protected RelDataType deriveRowType() {
+    RelDataTypeFactory types = getCluster().getTypeFactory();
+    return types
+        .builder()
+        .addAll(getInput().getRowType().getFieldList())
+        .addAll(
+            search.outer()
+                ? nullable(types, SegmentScan.rowType(types, path)).getFieldList()
+                : SegmentScan.rowType(types, path).getFieldList())
+        .uniquify()
+        .build();
+  }
+
+  private static RelDataType nullable(RelDataTypeFactory types, RelDataType row) {
+    RelDataTypeFactory.Builder builder = types.builder();
+    for (RelDataTypeField field : row.getFieldList()) {
+      builder.add(field.getName(), types.createTypeWithNullability(field.getType(), true));
+    }
+    return builder.build();
+  }
+
+  @Override
+  public double estimateRowCount(RelMetadataQuery query) {
+    double each =
+        search.limit() instanceof RexLiteral literal
+            ? Objects.requireNonNull(literal.getValueAs(BigDecimal.class)).doubleValue()
+            : search.limit() == null ? Math.max(1, path.optTable().getRowCount() * 0.01) : 10;
+    return query.getRowCount(getInput()) * each;
+  }
+
+  @Override
+  public RelOptCost computeSelfCost(RelOptPlanner planner, RelMetadataQuery query) {
+    double rows = path.optTable().getRowCount();
+    double scanned = search.index() == null ? rows : 50 * Math.sqrt(rows);
+    return planner.getCostFactory().makeCost(query.getRowCount(getInput()) * scanned, 0, 0);
+  }
+
+  @Override
+  public RelWriter explainTerms(RelWriter writer) {
+    return super.explainTerms(writer)
+        .item("table", path.table().name())
+        .item("columns", path.columns())
+        .itemIf("filter", path.filter(), path.filter() != null)
+        .item("tiers", path.tiers())
+        .item("search", search);
+  }
+
+  @Override
+  public PhysicalPlan lower(PlanLowering lowering) {
+    int inputWidth = getInput().getRowType().getFieldCount();
+    FilterColumns filterColumns = new FilterColumns(inputWidth);
+    List<RexNode> conditions = new ArrayList<>();
+    RexNode own = filterColumns.filter(path);
+    if (own != null) {
+      conditions.add(own);
+    }
+    if (search.joinCondition() != null) {
+      conditions.add(
+          search
+              .joinCondition()
+              .accept(
+                  new RexShuttle() {
+                    @Override
+                    public RexNode visitInputRef(RexInputRef reference) {
+                      int index = reference.getIndex();
+                      return index < inputWidth
+                          ? reference
+                          : filterColumns.reference(
+                              path.columns().get(index - inputWidth), reference.getType());
+                    }
+                  }));
+    }
+    Expression filter =
+        conditions.isEmpty()
+            ? null
+            : lowering.expression(
+                RexUtil.composeConjunction(getCluster().getRexBuilder(), conditions));
+    PhysicalPlan.FilterAccess access =
+        search.index() == null || path.filter() == null || search.joinCondition() != null
+            ? PhysicalPlan.FilterAccess.NONE
+            : SegmentScan.filterAccess(path, getCluster(), lowering);
+    return new PhysicalPlan.VectorSearch(
+        lowering.lower(getInput()),
+        path.table(),
+        search.index(),
+        search.vectorColumn(),
+        search.distance(),
+        queryVector(lowering),
+        search.limit() == null ? null : lowering.expression(search.limit()),
+        search.offset() == null ? null : lowering.expression(search.offset()),
+        search.radius() == null ? null : lowering.expression(search.radius()),
+        search.radiusInclusive(),
+        search.outer(),
+        lowering.accuracyPercent(),
+        path.tiers(),
+        filterColumns.columns(),
+        filter,
+        access,
+        path.columns(),
+        lowering.columns(getRowType()),
+        lowering.notes(this, remarks(access)));
+  }
+
+  private String[] remarks(PhysicalPlan.FilterAccess access) {
+    PhysicalPlan lookup = access.lookup();
+    return lookup == null
+        ? new String[] {search.remark()}
+        : new String[] {
+          search.remark(), "rows that pass are found " + lookup.notes().remarks().getFirst()
+        };
+  }
+
+  /** The query, read as a vector of the column's type where it is text. */
+  private Expression queryVector(PlanLowering lowering) {
+    Expression query = lowering.expression(search.query());
+    return query.type().kind() == TypeKind.VECTOR
+        ? query
+        : new Expression.Cast(
+            query,
+            TypeMapping.besideVector(path.table().columns().get(search.vectorColumn()).type()),
+            false);
+  }
+}

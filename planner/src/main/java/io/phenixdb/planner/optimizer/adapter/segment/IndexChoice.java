@@ -1,0 +1,205 @@
+package io.phenixdb.planner.optimizer.adapter.segment;
+
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.IndexAccess;
+import io.phenixdb.planner.plan.physical.KeyCondition;
+import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.key.KeyEncoder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the indexes that narrow down the rows of a filter, or have them in a wanted order. Which of
+ * them is read is decided when the scan starts, from the number of entries in its ranges.
+ */
+final class IndexChoice {
+  /** The scan counts the entries of at most so many alternatives. */
+  private static final int MAX_ALTERNATIVES = 3;
+
+  private final TableDefinition table;
+  private final List<IndexPrefix> indexes;
+  private final Expression filter;
+  private final Map<Integer, Expression> generated;
+
+  /**
+   * A choice for one access path.
+   *
+   * @param indexes those that have all rows which pass the filter
+   * @param filter over the columns of the table by their ordinals
+   * @param generated what the generated columns of the table hold
+   */
+  IndexChoice(
+      TableDefinition table,
+      List<IndexPrefix> indexes,
+      Expression filter,
+      Map<Integer, Expression> generated) {
+    this.generated = generated;
+    this.table = table;
+    this.indexes = indexes;
+    this.filter = filter;
+  }
+
+  /** Ways to find all rows that pass, the most promising first. Each is a union of accesses. */
+  List<List<IndexAccess>> alternatives() {
+    List<List<IndexAccess>> alternatives = new ArrayList<>();
+    Set<Integer> covered = new HashSet<>();
+    for (IndexAccess access : narrowing(filter)) {
+      if (covered.addAll(boundColumns(access))) {
+        alternatives.add(List.of(access));
+      }
+    }
+    for (Expression conjunct : operands(filter, LogicOperator.AND)) {
+      List<IndexAccess> union = union(conjunct);
+      if (union.stream().map(IndexAccess::index).distinct().count() > 1) {
+        alternatives.add(union);
+      }
+    }
+    return alternatives.stream().distinct().limit(MAX_ALTERNATIVES).toList();
+  }
+
+  /** One access for each operand of an OR; empty when some operand has none. */
+  private List<IndexAccess> union(Expression condition) {
+    List<Expression> parts = operands(condition, LogicOperator.OR);
+    List<IndexAccess> union = new ArrayList<>();
+    for (int i = 0; parts.size() > 1 && i < parts.size(); i++) {
+      // The other conjuncts hold for each operand too.
+      List<Expression> conjuncts = new ArrayList<>(operands(filter, LogicOperator.AND));
+      conjuncts.set(conjuncts.indexOf(condition), parts.get(i));
+      Expression part = parts.get(i);
+      IndexAccess best =
+          narrowing(new Expression.Call(LogicOperator.AND, conjuncts, DataType.BOOLEAN)).stream()
+              .filter(access -> !access(access.index(), part).condition().equals(KeyCondition.TRUE))
+              .findFirst()
+              .orElse(null);
+      if (best == null) {
+        return List.of();
+      }
+      union.add(best);
+    }
+    return union;
+  }
+
+  static List<Expression> operands(Expression expression, LogicOperator operator) {
+    return expression instanceof Expression.Call call && call.function() == operator
+        ? call.arguments().stream().flatMap(part -> operands(part, operator).stream()).toList()
+        : List.of(expression);
+  }
+
+  /** The accesses that read only a part of the table, those that bound more columns first. */
+  private List<IndexAccess> narrowing(Expression condition) {
+    return indexes.stream()
+        .map(index -> access(index, condition))
+        .filter(access -> !boundColumns(access).isEmpty())
+        .sorted(Comparator.comparingInt(access -> -score(access)))
+        .toList();
+  }
+
+  private IndexAccess access(IndexPrefix index, Expression condition) {
+    if (TableIndexes.isInverted(table, index)) {
+      Expression terms = Objects.requireNonNull(generated.get(index.columns().getFirst()));
+      return new IndexAccess(index, new TermConditions(terms).of(condition));
+    }
+    return new IndexAccess(index, new KeyConditions(table, index.columns()).of(condition));
+  }
+
+  /** The columns that limit the ranges of an access, or the rows of its partial index. */
+  List<Integer> boundColumns(IndexAccess access) {
+    List<Integer> columns = access.index().columns();
+    int count = enumerated(access);
+    count += count < columns.size() && KeyConditions.bounds(access.condition(), count) ? 1 : 0;
+    List<Integer> bound = new ArrayList<>(columns.subList(0, count));
+    // An inverted index lacks the rows without terms, so it cannot be read whole.
+    if (TableIndexes.isPartial(table, access.index())
+        && (count > 0 || !TableIndexes.isInverted(table, access.index()))) {
+      bound.add(columns.getLast());
+    }
+    return bound;
+  }
+
+  private static int enumerated(IndexAccess access) {
+    int count = 0;
+    while (count < access.index().columns().size()
+        && KeyConditions.enumerates(access.condition(), count)) {
+      count++;
+    }
+    return count;
+  }
+
+  private int score(IndexAccess access) {
+    return enumerated(access) + boundColumns(access).size();
+  }
+
+  /**
+   * An index that has the rows in the order of some leading sort keys.
+   *
+   * @param position of the index column that the first of the keys sorts by
+   * @param keys the sort keys that it serves, without those that the filter makes constant
+   * @param complete whether the other sort keys cannot change the order
+   */
+  record Match(IndexAccess access, int position, List<SortKey> keys, boolean complete) {}
+
+  /** The best index for sort keys over the table's columns, or null. */
+  @Nullable Match ordering(List<SortKey> keys) {
+    List<SortKey> varying = keys.stream().filter(key -> !isFixed(key.column())).toList();
+    return indexes.stream()
+        .filter(index -> !varying.isEmpty() && !TableIndexes.isInverted(table, index))
+        .map(index -> match(access(index, filter), varying))
+        .filter(match -> !match.keys().isEmpty())
+        .max(
+            Comparator.comparing(Match::complete)
+                .thenComparingInt(match -> score(match.access()))
+                .thenComparingInt(match -> match.keys().size())
+                .thenComparingInt(match -> -indexes.indexOf(match.access().index())))
+        .orElse(null);
+  }
+
+  private boolean isFixed(int column) {
+    return column >= 0
+        && KeyConditions.fixes(new KeyConditions(table, List.of(column)).of(filter), 0);
+  }
+
+  private Match match(IndexAccess access, List<SortKey> keys) {
+    List<Integer> columns = access.index().columns();
+    int first = 0;
+    int matched = 0;
+    int position = 0;
+    for (; position < columns.size() && matched < keys.size(); position++) {
+      if (isFixed(columns.get(position))) {
+        continue;
+      }
+      SortKey key = keys.get(matched);
+      if (key.column() != columns.get(position) || !follows(key, keys.getFirst(), matched == 0)) {
+        break;
+      }
+      first = matched++ == 0 ? position : first;
+    }
+    boolean complete = matched == keys.size() || isUnique(columns.subList(0, position));
+    return new Match(access, first, keys.subList(0, matched), complete);
+  }
+
+  /** An index has NULL last. Only for its first varying column can a scan read NULL separately. */
+  private boolean follows(SortKey key, SortKey leading, boolean isLeading) {
+    ColumnDefinition column = table.columns().get(key.column());
+    return KeyEncoder.preservesOrder(column.type())
+        && key.descending() == leading.descending()
+        && (isLeading || !column.nullable() || key.nullsFirst() == key.descending());
+  }
+
+  private boolean isUnique(List<Integer> columns) {
+    return table.keys().stream()
+        .anyMatch(key ->
+            columns.containsAll(key.columns())
+                && key.columns().stream().noneMatch(each -> table.columns().get(each).nullable()));
+  }
+}

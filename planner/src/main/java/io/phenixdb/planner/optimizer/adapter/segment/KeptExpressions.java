@@ -1,0 +1,153 @@
+package io.phenixdb.planner.optimizer.adapter.segment;
+
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The expressions that a table keeps in generated columns, found again in the conditions of a
+ * query: {@code lower(email) = 'x'} becomes a condition on the column that an index over {@code
+ * lower(email)} has, and a query whose conditions imply that of a partial index may use it.
+ */
+final class KeptExpressions {
+  private final TableDefinition table;
+  private final RelOptTable optTable;
+  private final PlanLowering lowering;
+  private final Map<Integer, Expression> kept;
+
+  private KeptExpressions(AccessPath path, PlanLowering lowering, Map<Integer, Expression> kept) {
+    this.table = path.table();
+    this.optTable = path.optTable();
+    this.lowering = lowering;
+    this.kept = kept;
+  }
+
+  /** Those of the table of a path; null when it has none. */
+  static @Nullable KeptExpressions of(AccessPath path, PlanLowering lowering) {
+    return path.table().columns().stream().noneMatch(ColumnDefinition::isGenerated)
+        ? null
+        : new KeptExpressions(path, lowering, lowering.generated(path.table()));
+  }
+
+  /** What the generated columns hold, by their ordinals. */
+  Map<Integer, Expression> expressions() {
+    return kept;
+  }
+
+  /** A condition over the table's fields, with kept expressions replaced by their columns. */
+  RexNode replaced(RexNode condition) {
+    return condition.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall call) {
+            Integer column = columnOf(call);
+            return column == null
+                ? super.visitCall(call)
+                : new RexInputRef(
+                    column, optTable.getRowType().getFieldList().get(column).getType());
+          }
+        });
+  }
+
+  private @Nullable Integer columnOf(RexCall call) {
+    Expression expression = lowered(call);
+    for (Map.Entry<Integer, Expression> entry : kept.entrySet()) {
+      if (entry.getValue().equals(expression)
+          && !table.columns().get(entry.getKey()).isIndexTerms()) {
+        return entry.getKey();
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Expression lowered(RexNode node) {
+    try {
+      return lowering.expression(node);
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.FEATURE_NOT_SUPPORTED) {
+        return null; // what has no native form is kept nowhere
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * The columns of those conditions of partial indexes that all rows of the path satisfy, each with
+   * the conjuncts that it says as well.
+   */
+  Map<Integer, List<RexNode>> impliedConditions(List<RexNode> conjuncts) {
+    Map<Integer, List<RexNode>> implied = new LinkedHashMap<>();
+    Map<Expression, RexNode> known = new LinkedHashMap<>();
+    for (Map.Entry<Integer, Expression> entry : kept.entrySet()) {
+      if (table.columns().get(entry.getKey()).isIndexCondition()
+          && entry.getValue() instanceof Expression.Case choice) {
+        if (known.isEmpty()) {
+          conjuncts.forEach(conjunct -> {
+            Expression expression = lowered(conjunct);
+            if (expression != null) {
+              known.put(expression, conjunct);
+            }
+          });
+        }
+        Set<Expression> wanted = new HashSet<>();
+        addConjuncts(choice.conditions().getFirst(), wanted);
+        if (wanted.stream().allMatch(condition -> isImplied(condition, known.keySet()))) {
+          implied.put(
+              entry.getKey(), wanted.stream().filter(known::containsKey).map(known::get).toList());
+        }
+      }
+    }
+    return implied;
+  }
+
+  private static void addConjuncts(Expression condition, Set<Expression> conjuncts) {
+    if (condition instanceof Expression.Call call && call.function() == LogicOperator.AND) {
+      call.arguments().forEach(argument -> addConjuncts(argument, conjuncts));
+    } else {
+      conjuncts.add(condition);
+    }
+  }
+
+  /** A comparison that is true says too that its sides are not NULL. */
+  private static boolean isImplied(Expression condition, Set<Expression> known) {
+    return known.contains(condition)
+        || (condition instanceof Expression.Call test
+            && test.function() == LogicOperator.IS_NOT_NULL
+            && known.stream()
+                .anyMatch(each ->
+                    each instanceof Expression.Call comparison
+                        && isComparison(comparison.function())
+                        && comparison.arguments().contains(test.arguments().getFirst())));
+  }
+
+  private static boolean isComparison(ScalarFunction function) {
+    return switch (function) {
+      case LogicOperator.EQUAL,
+          LogicOperator.NOT_EQUAL,
+          LogicOperator.LESS,
+          LogicOperator.LESS_OR_EQUAL,
+          LogicOperator.GREATER,
+          LogicOperator.GREATER_OR_EQUAL,
+          PatternFunction.LIKE ->
+          true;
+      default -> false;
+    };
+  }
+}

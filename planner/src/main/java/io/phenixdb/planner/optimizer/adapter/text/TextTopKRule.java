@@ -1,0 +1,52 @@
+package io.phenixdb.planner.optimizer.adapter.text;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import java.util.List;
+import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rex.RexNode;
+
+/**
+ * Turns a scan that is ordered by how well texts match, and limited, into a search.
+ *
+ * <pre>
+ * Sort(MATCH(t.a) AGAINST(q) DESC, fetch k)      Sort(score DESC, fetch k)
+ *   Project(..., MATCH(t.a) AGAINST(q))     =&gt;     Project(..., score)
+ *     Filter(p)                                      TextSearch(t, query q, best k, filter p)
+ *       Scan(t)
+ * </pre>
+ *
+ * <p>It does not fire for an ascending order, several sort keys, or without a limit.
+ */
+public final class TextTopKRule extends RelOptRule {
+  private final PlanningContext context;
+
+  /** A rule that sees the indexes of the context's catalog. */
+  public TextTopKRule(PlanningContext context) {
+    super(
+        operand(Sort.class, operand(Project.class, operand(RelNode.class, any()))), "TextTopKRule");
+    this.context = context;
+  }
+
+  @Override
+  public void onMatch(RelOptRuleCall call) {
+    Sort sort = call.rel(0);
+    Project project = call.rel(1);
+    List<RelFieldCollation> keys = sort.getCollation().getFieldCollations();
+    if (sort.fetch == null || keys.size() != 1 || !keys.getFirst().getDirection().isDescending()) {
+      return;
+    }
+    RexNode score = project.getProjects().get(keys.getFirst().getFieldIndex());
+    MatchedRows rows = MatchedRows.of(call.rel(2), score, context.catalog());
+    if (rows != null) {
+      TextSearchRel.Best best =
+          new TextSearchRel.Best(sort.fetch, sort.offset, rows.least() != null);
+      RelNode found = rows.under(project, best, context.catalog());
+      call.transformTo(sort.copy(sort.getTraitSet(), List.of(found)));
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.plan.physical.AggregateFunction;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+
+/**
+ * The order of a subquery or view, which a query hands on that does not order anything itself, as
+ * PostgreSQL does: {@code SELECT * FROM (SELECT ... ORDER BY x) AS t}. Where nothing comes of an
+ * order it is not made. Stateless.
+ */
+final class KeptOrder {
+  private KeptOrder() {}
+
+  /** The plan without sorts whose order is lost. */
+  static RelNode of(RelNode plan) {
+    return of(plan, true);
+  }
+
+  private static RelNode of(RelNode rel, boolean wanted) {
+    if (rel instanceof Sort sort && sort.fetch == null && sort.offset == null && !wanted) {
+      return of(sort.getInput(), false);
+    }
+    boolean passedOn =
+        switch (rel) {
+          case Project project -> wanted;
+          case Filter filter -> wanted;
+          case Aggregate aggregate -> readsInOrder(aggregate);
+          // LIMIT takes the first rows of that order.
+          case Sort limit -> limit.getCollation().getFieldCollations().isEmpty();
+          default -> false;
+        };
+    List<RelNode> inputs = new ArrayList<>();
+    rel.getInputs().forEach(input -> inputs.add(of(input, passedOn)));
+    return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+  }
+
+  private static boolean readsInOrder(Aggregate aggregate) {
+    return aggregate.getAggCallList().stream()
+        .anyMatch(call ->
+            call.getAggregation() instanceof AggregateOperator operator
+                && (operator.function() == AggregateFunction.ARRAY_AGG
+                    || operator.function() == AggregateFunction.LISTAGG));
+  }
+}

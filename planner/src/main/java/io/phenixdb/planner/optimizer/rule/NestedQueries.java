@@ -1,0 +1,73 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+
+/** Rewrites a plan and the plans of all subqueries in its expressions, the innermost first. */
+final class NestedQueries extends RelHomogeneousShuttle {
+  private final UnaryOperator<RelNode> rewrite;
+  private final RexShuttle expressions =
+      new RexShuttle() {
+        @Override
+        public RexNode visitSubQuery(RexSubQuery subquery) {
+          RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
+          return visited.clone(rewritten(visited.rel));
+        }
+      };
+
+  NestedQueries(UnaryOperator<RelNode> rewrite) {
+    this.rewrite = rewrite;
+  }
+
+  /** Whether a plan has a lateral join, or a subquery in an expression. */
+  static boolean areIn(RelNode rel) {
+    boolean[] found = {rel instanceof Correlate};
+    var unused =
+        rel.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                found[0] = true;
+                return subquery;
+              }
+            });
+    return found[0] || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
+  }
+
+  /** Whether a call or a subquery anywhere in a plan passes a test. */
+  static boolean anyCall(RelNode rel, Predicate<RexCall> test) {
+    boolean[] found = {false};
+    var unused =
+        rel.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                found[0] = found[0] || test.test(call);
+                return super.visitCall(call);
+              }
+
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                found[0] = found[0] || test.test(subquery) || anyCall(subquery.rel, test);
+                return super.visitSubQuery(subquery);
+              }
+            });
+    return found[0] || rel.getInputs().stream().anyMatch(input -> anyCall(input, test));
+  }
+
+  RelNode rewritten(RelNode plan) {
+    return rewrite.apply(plan.accept(this));
+  }
+
+  @Override
+  public RelNode visit(RelNode other) {
+    return super.visit(other).accept(expressions);
+  }
+}

@@ -1,0 +1,150 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import com.google.common.collect.ImmutableSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql2rel.DeduplicateCorrelateVariables;
+
+/**
+ * Subqueries that are compared with a subquery or that a window function reads, computed first:
+ *
+ * <pre>
+ * Filter((SELECT m ...) &lt;&gt; ALL (SELECT n ...))       Project(i's columns)
+ *   i                                          =&gt;     Filter($m &lt;&gt; ALL (SELECT n ...))
+ *                                                       Project(i's columns, (SELECT m ...) AS $m)
+ *                                                         i
+ * </pre>
+ *
+ * Both would refer to the row of {@code i} by one variable, of which the join that is made of the
+ * outer subquery must not find uses in its left input.
+ */
+final class OperandSubqueries extends RelHomogeneousShuttle {
+
+  @Override
+  public RelNode visit(RelNode other) {
+    RelNode rel = super.visit(other);
+    return switch (rel) {
+      case Filter filter -> filter(filter);
+      case Project project -> project(project);
+      default -> rel;
+    };
+  }
+
+  private static RelNode filter(Filter filter) {
+    Operands operands = new Operands(filter.getInput());
+    RexNode condition = filter.getCondition().accept(operands);
+    if (operands.taken.isEmpty()) {
+      return filter;
+    }
+    RelNode filtered =
+        LogicalFilter.create(
+            operands.computed(filter.getVariablesSet()),
+            condition,
+            ImmutableSet.copyOf(filter.getVariablesSet()));
+    List<RexNode> columns = new ArrayList<>();
+    for (int i = 0; i < filter.getRowType().getFieldCount(); i++) {
+      columns.add(filter.getCluster().getRexBuilder().makeInputRef(filtered, i));
+    }
+    return LogicalProject.create(
+        filtered, List.of(), columns, filter.getRowType().getFieldNames(), Set.of());
+  }
+
+  private static RelNode project(Project project) {
+    Operands operands = new Operands(project.getInput());
+    List<RexNode> columns =
+        project.getProjects().stream().map(column -> column.accept(operands)).toList();
+    return operands.taken.isEmpty()
+        ? project
+        : LogicalProject.create(
+            operands.computed(project.getVariablesSet()),
+            project.getHints(),
+            columns,
+            project.getRowType(),
+            project.getVariablesSet());
+  }
+
+  /** Takes subqueries out of window functions, and of the comparisons with another. */
+  private static final class Operands extends RexShuttle {
+    private final RelNode input;
+    private final RexBuilder builder;
+    private final List<RexNode> taken = new ArrayList<>();
+    private int windows;
+
+    Operands(RelNode input) {
+      this.input = input;
+      this.builder = input.getCluster().getRexBuilder();
+    }
+
+    @Override
+    public RexNode visitOver(RexOver over) {
+      windows++;
+      RexNode visited = super.visitOver(over);
+      windows--;
+      return visited;
+    }
+
+    private RexNode taken(RexNode operand) {
+      taken.add(operand);
+      return builder.makeInputRef(
+          operand.getType(), input.getRowType().getFieldCount() + taken.size() - 1);
+    }
+
+    @Override
+    public RexNode visitSubQuery(RexSubQuery subquery) {
+      if (windows > 0) {
+        return taken(subquery);
+      }
+      if (subquery.getOperands().stream()
+          .allMatch(operand -> RexUtil.SubQueryFinder.find(operand) == null)) {
+        return subquery;
+      }
+      List<RexNode> operands = new ArrayList<>();
+      for (RexNode operand : subquery.getOperands()) {
+        operands.add(RexUtil.SubQueryFinder.find(operand) == null ? operand : taken(operand));
+      }
+      return subquery.clone(subquery.getType(), operands);
+    }
+
+    /** The input with the operands behind its columns, which have a variable of their own. */
+    RelNode computed(Set<CorrelationId> variables) {
+      List<RexNode> columns = new ArrayList<>(builder.identityProjects(input.getRowType()));
+      List<String> names = new ArrayList<>(input.getRowType().getFieldNames());
+      for (int i = 0; i < taken.size(); i++) {
+        columns.add(taken.get(i));
+        names.add("$operand" + i);
+      }
+      if (variables.isEmpty()) {
+        return LogicalProject.create(input, List.of(), columns, names, Set.of());
+      }
+      CorrelationId own = input.getCluster().createCorrel();
+      List<RexNode> renamed = new ArrayList<>();
+      for (RexNode column : columns) {
+        renamed.add(
+            column.accept(
+                new RexShuttle() {
+                  @Override
+                  public RexNode visitSubQuery(RexSubQuery subquery) {
+                    RexSubQuery outer = (RexSubQuery) super.visitSubQuery(subquery);
+                    return outer.clone(
+                        DeduplicateCorrelateVariables.go(builder, own, variables, outer.rel));
+                  }
+                }));
+      }
+      return LogicalProject.create(input, List.of(), renamed, names, Set.of(own));
+    }
+  }
+}

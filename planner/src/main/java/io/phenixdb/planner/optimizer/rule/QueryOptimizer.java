@@ -1,0 +1,192 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.optimizer.adapter.pgm.GraphTrimmer;
+import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
+import io.phenixdb.planner.optimizer.adapter.rpi.NearestNeighborJoinRule;
+import io.phenixdb.planner.optimizer.adapter.rpi.SearchedColumnsRule;
+import io.phenixdb.planner.optimizer.adapter.rpi.VectorRangeRule;
+import io.phenixdb.planner.optimizer.adapter.rpi.VectorSearchRel;
+import io.phenixdb.planner.optimizer.adapter.rpi.VectorTopKRule;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
+import io.phenixdb.planner.optimizer.adapter.text.MatchedColumns;
+import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
+import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
+import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.plan.Contexts;
+import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
+import org.apache.calcite.rel.rules.ProjectMergeRule;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.tools.RelBuilderFactory;
+
+/**
+ * The fixed program of rewrites between a bound query and its lowering.
+ *
+ * <ol>
+ *   <li>EXISTS and IN become semi-joins; other correlated subqueries become lateral joins; lateral
+ *       nearest-neighbour queries become kNN joins
+ *   <li>decorrelation
+ *   <li>filters go down, projections merge, unused columns go away
+ *   <li>searches of vectors and texts, and graph expansions, are recognised
+ *   <li>inner joins get the order that is estimated to be cheapest
+ *   <li>foreign servers get the parts that they compute
+ *   <li>aggregates go below joins where that is estimated to be cheaper
+ *   <li>tables get their access paths
+ * </ol>
+ */
+public final class QueryOptimizer {
+  /**
+   * Leaves a projection that picks columns of a table where it is: merged into the one above, the
+   * table would be read whole.
+   */
+  private static final RelBuilderFactory UNMERGED =
+      RelBuilder.proto(Contexts.of(RelBuilder.Config.DEFAULT.withBloat(-1)));
+
+  /** Merges projections above a vector search. */
+  private static final RelOptRule SEARCH_PROJECT_MERGE =
+      ProjectMergeRule.Config.DEFAULT
+          .withOperandSupplier(above ->
+              above
+                  .operand(Project.class)
+                  .oneInput(below ->
+                      below
+                          .operand(Project.class)
+                          .oneInput(search -> search.operand(VectorSearchRel.class).anyInputs())))
+          .toRule();
+
+  /** Computes the operands of a join condition below the join, where they are not plain columns. */
+  private static final RelOptRule JOIN_PUSH_EXPRESSIONS =
+      JoinPushExpressionsRule.Config.DEFAULT
+          .withOperandSupplier(
+              join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
+          .toRule();
+
+  private final PlanningContext context;
+  private final List<RelOptRule> graphRules;
+
+  /**
+   * An optimizer for one query.
+   *
+   * @param graphRules rules of the graph adapter
+   */
+  public QueryOptimizer(PlanningContext context, List<RelOptRule> graphRules) {
+    this.context = context;
+    this.graphRules = List.copyOf(graphRules);
+  }
+
+  /**
+   * The rewritten plan; its leaves are access paths.
+   *
+   * @param pushdown hands the parts that foreign servers compute over to them
+   */
+  public RelNode optimize(RelNode query, UnaryOperator<RelNode> pushdown) {
+    RelNode plan = KeptOrder.of(query);
+    RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
+    if (!context.rewrites()) {
+      return SegmentScans.gather(
+          pushdown.apply(Rules.apply(decorrelated(plan, builder), graphRules)));
+    }
+    RelNode rel = decorrelated(plan, builder);
+    rel = pushDown(rel.accept(new CommonFactors()));
+    rel = rel.accept(new EmptyBranches());
+    RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
+    rel = implied.equals(rel) ? rel : pushDown(implied);
+    if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
+      rel = new ColumnPruner(builder).trim(rel);
+    }
+    rel = TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
+    rel = Rules.apply(rel, new FirstPlacesRule());
+    rel = Rules.apply(rel, new VectorTopKRule(context), new VectorRangeRule(context));
+    rel = Rules.apply(rel, new TextTopKRule(context), new TextMatchRule(context));
+    rel = Rules.apply(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
+    rel = Rules.apply(rel, graphRules);
+    rel = Rules.apply(rel, PgmRules.finishingRules());
+    rel = new GraphTrimmer(builder).trimGraphs(rel);
+    rel = rel.accept(new DistinctOperands());
+    rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
+    return SegmentScans.gather(pushdown.apply(rel).accept(new EagerAggregation()));
+  }
+
+  /** Subqueries as joins: what every query needs. */
+  private RelNode decorrelated(RelNode plan, RelBuilder builder) {
+    RelNode rel =
+        NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
+    // Of two filters that read one outer row the decorrelator would forget that it is one.
+    rel = Rules.apply(rel, JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
+    // A search for each outer row is made for those alone that a condition leaves.
+    rel = Rules.apply(rel, CoreRules.FILTER_CORRELATE);
+    rel = Rules.apply(rel, new NearestNeighborJoinRule(context));
+    if (!hasCorrelate(rel)) {
+      return rel;
+    }
+    rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
+    rel = rel.accept(new DependentFunctions(builder));
+    rel = rel.accept(new UnrelatedJoins()).accept(new OuterEqualities());
+    rel = rel.accept(new LateralJoins(builder));
+    return PlacedScan.replaced(OrderedAggregates.reveal(AggregateColumns.reveal(rel)));
+  }
+
+  private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
+    RelNode rel =
+        new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(plan);
+    rel = Rules.apply(rel, new SemiJoinRule()).accept(new PassedValues());
+    return Rules.apply(
+        OnlyRows.checked(rel, builder),
+        CoreRules.FILTER_SUB_QUERY_TO_CORRELATE,
+        CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE,
+        CoreRules.JOIN_SUB_QUERY_TO_CORRELATE);
+  }
+
+  private RelNode prepared(RelNode query, RelBuilder builder) {
+    return VolatileBarrier.placed(query.accept(new MatchedColumns(context.catalog())))
+        .accept(new SimplifiedConditions())
+        .accept(new ConstantGroups(builder));
+  }
+
+  private RelNode preparedWithSubqueries(RelNode query, RelBuilder builder) {
+    return prepared(query.accept(new GuardedSubqueries()), builder)
+        .accept(new JoinSubqueries())
+        .accept(new LateralAggregates())
+        .accept(new OperandSubqueries())
+        .accept(new RowMembership());
+  }
+
+  private static boolean computes(Join join) {
+    return !RelOptUtil.conjunctions(join.getCondition()).stream()
+        .allMatch(conjunct ->
+            conjunct instanceof RexCall call
+                && call.getOperands().stream().allMatch(RexInputRef.class::isInstance));
+  }
+
+  private static boolean hasCorrelate(RelNode rel) {
+    return rel instanceof Correlate
+        || rel.getInputs().stream().anyMatch(QueryOptimizer::hasCorrelate);
+  }
+
+  private static RelNode pushDown(RelNode plan) {
+    return TreeRewriter.apply(
+        plan,
+        CoreRules.FILTER_INTO_JOIN,
+        CoreRules.JOIN_CONDITION_PUSH,
+        CoreRules.FILTER_PROJECT_TRANSPOSE,
+        new FilterBarrierRule(),
+        CoreRules.FILTER_AGGREGATE_TRANSPOSE,
+        CoreRules.FILTER_SET_OP_TRANSPOSE,
+        CoreRules.FILTER_MERGE,
+        CoreRules.PROJECT_MERGE,
+        CoreRules.PROJECT_REMOVE,
+        CoreRules.AGGREGATE_REMOVE,
+        CoreRules.UNION_MERGE);
+  }
+}

@@ -1,0 +1,87 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.apache.calcite.rel.RelHomogeneousShuttle;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * Refers an operator's expression to other rows, its subqueries included: what the expression reads
+ * itself are input references, what subqueries read are fields of the operator's variables.
+ */
+final class RowReferences extends RexShuttle {
+  private final Set<CorrelationId> variables;
+  private final IntFunction<RexNode> own;
+  private final IntFunction<RexNode> inSubqueries;
+
+  /**
+   * A translation.
+   *
+   * @param variables which stand for the operator's row in its subqueries
+   * @param own what stands for a field in the expression itself
+   * @param inSubqueries what stands for it in a subquery
+   */
+  RowReferences(
+      Set<CorrelationId> variables, IntFunction<RexNode> own, IntFunction<RexNode> inSubqueries) {
+    this.variables = variables;
+    this.own = own;
+    this.inSubqueries = inSubqueries;
+  }
+
+  /** The fields that an expression reads, in itself or in subqueries. */
+  static ImmutableBitSet fields(RexNode expression, Set<CorrelationId> variables, RexBuilder rex) {
+    ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
+    IntFunction<RexNode> record =
+        field -> {
+          fields.set(field);
+          return rex.makeLiteral(true);
+        };
+    expression.accept(new RowReferences(variables, record, record));
+    return fields.build();
+  }
+
+  @Override
+  public RexNode visitInputRef(RexInputRef reference) {
+    return own.apply(reference.getIndex());
+  }
+
+  @Override
+  public RexNode visitSubQuery(RexSubQuery subquery) {
+    RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
+    return visited.clone(visited.rel.accept(new Subquery()));
+  }
+
+  /** The operators of a subquery, whose own input references stay. */
+  private final class Subquery extends RelHomogeneousShuttle {
+    private final RexShuttle expressions =
+        new RexShuttle() {
+          @Override
+          public RexNode visitFieldAccess(RexFieldAccess access) {
+            return access.getReferenceExpr() instanceof RexCorrelVariable variable
+                    && variables.contains(variable.id)
+                ? inSubqueries.apply(access.getField().getIndex())
+                : super.visitFieldAccess(access);
+          }
+
+          @Override
+          public RexNode visitSubQuery(RexSubQuery subquery) {
+            RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
+            return visited.clone(visited.rel.accept(Subquery.this));
+          }
+        };
+
+    @Override
+    public RelNode visit(RelNode other) {
+      return super.visit(other).accept(expressions);
+    }
+  }
+}

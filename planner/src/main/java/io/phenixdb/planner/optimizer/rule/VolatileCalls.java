@@ -1,0 +1,76 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import io.phenixdb.planner.logical.operator.ExpressionBuilder;
+import io.phenixdb.planner.logical.operator.TypedOperator;
+import io.phenixdb.planner.logical.operator.VolatileOperator;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
+
+/**
+ * Hides volatile calls, and Calcite's operators over them, from simplification. It would take
+ * {@code f() IS NOT NULL} for true and {@code f() AND f()} for one call. The terms of a condition
+ * stay apart, so that the others can still use indexes.
+ */
+final class VolatileCalls extends RexShuttle {
+  private final ExpressionBuilder builder;
+
+  private VolatileCalls(ExpressionBuilder builder) {
+    this.builder = builder;
+  }
+
+  /** Whether a plan or one of its subqueries has a volatile call. */
+  static boolean areIn(RelNode plan) {
+    return NestedQueries.anyCall(plan, call -> !call.getOperator().isDeterministic());
+  }
+
+  /** One operator with its volatile calls hidden. */
+  static RelNode hidden(RelNode rel) {
+    VolatileCalls calls = new VolatileCalls((ExpressionBuilder) rel.getCluster().getRexBuilder());
+    return switch (rel) {
+      case Filter filter when !RexUtil.isDeterministic(filter.getCondition()) ->
+          filter.copy(
+              filter.getTraitSet(), filter.getInput(), calls.condition(filter.getCondition()));
+      case LogicalJoin join when !RexUtil.isDeterministic(join.getCondition()) ->
+          join.copy(
+              join.getTraitSet(),
+              calls.condition(join.getCondition()),
+              join.getLeft(),
+              join.getRight(),
+              join.getJoinType(),
+              join.isSemiJoinDone());
+      case Project project -> project.accept(calls);
+      default -> rel;
+    };
+  }
+
+  private RexNode condition(RexNode condition) {
+    return RexUtil.composeConjunction(
+        builder, RelOptUtil.conjunctions(condition).stream().map(this::term).toList());
+  }
+
+  /** A comparison stays visible as the key of a join. */
+  private RexNode term(RexNode term) {
+    return term.isA(SqlKind.EQUALS) ? super.visitCall((RexCall) term) : term.accept(this);
+  }
+
+  @Override
+  public RexNode visitCall(RexCall call) {
+    if (RexUtil.isDeterministic(call)) {
+      return call;
+    }
+    SqlOperator operator = call.getOperator();
+    return operator instanceof VolatileOperator
+            || (operator instanceof TypedOperator && operator.isDeterministic())
+        ? super.visitCall(call)
+        : builder.makeVolatile(call.getType(), operator, visitList(call.getOperands()));
+  }
+}

@@ -1,6 +1,0 @@
-package io.phenixdb.planner.physical;
-
-import io.phenixdb.storage.catalog.IndexPrefix;
-
-/** The entries of an index that satisfy a condition. */
-public record IndexAccess(IndexPrefix index, KeyCondition condition) {}

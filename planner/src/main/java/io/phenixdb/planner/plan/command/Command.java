@@ -1,0 +1,415 @@
+package io.phenixdb.planner.plan.command;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockMode;
+import io.phenixdb.storage.engine.NodeChange;
+import io.phenixdb.storage.engine.PlacementChange;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A statement that is neither a query nor a modification of rows. */
+public sealed interface Command extends PlannedStatement {
+
+  @Override
+  default List<DataType> parameters() {
+    return List.of();
+  }
+
+  /**
+   * DDL.
+   *
+   * @param tag what the statement did, in upper case: {@code CREATE TABLE}
+   * @param changes empty when IF [NOT] EXISTS found nothing to do
+   * @param notice a sentence for a SQLWarning, or null
+   * @param restarts of sequences, after the changes
+   */
+  record ChangeCatalog(
+      String tag,
+      List<CatalogChange> changes,
+      @Nullable String notice,
+      List<RestartSequence> restarts)
+      implements Command {
+    public ChangeCatalog(String tag, List<CatalogChange> changes, @Nullable String notice) {
+      this(tag, changes, notice, List.of());
+    }
+  }
+
+  /**
+   * ALTER TABLE ADD COLUMN with a default and its like: the change, then the modifications that
+   * fill or check existing rows.
+   *
+   * @param constants where all existing rows get the same value in each new column, an expression
+   *     of it by the column's id; then the modifications need not run
+   * @param onlineSql for each modification an {@link #onlineUpdate}; empty if one changes stored
+   *     values
+   */
+  record ChangeAndFill(
+      List<CatalogChange> changes,
+      List<String> fillSql,
+      List<CatalogChange> after,
+      Map<Integer, String> constants,
+      List<String> onlineSql)
+      implements Command {
+    /**
+     * An UPDATE of the rows from an id on, which its parameter gives. It only checks rows and
+     * computes new columns.
+     */
+    public static String onlineUpdate(String update, @Nullable String condition) {
+      return update
+          + " WHERE is_new_row(\"$row_id\", ?)"
+          + (condition == null ? "" : " AND (" + condition + ")");
+    }
+
+    /** Changes for which existing rows are read. */
+    public ChangeAndFill(
+        List<CatalogChange> changes, List<String> fillSql, List<CatalogChange> after) {
+      this(changes, fillSql, after, Map.of(), List.of());
+    }
+
+    /** Changes with nothing to do behind the statements. */
+    public ChangeAndFill(List<CatalogChange> changes, List<String> fillSql) {
+      this(changes, fillSql, List.of());
+    }
+
+    /** Changes with UPDATEs of all rows that only check them and compute new columns. */
+    public static ChangeAndFill online(List<CatalogChange> changes, List<String> updates) {
+      return new ChangeAndFill(
+          changes,
+          updates,
+          List.of(),
+          Map.of(),
+          updates.stream().map(update -> onlineUpdate(update, null)).toList());
+    }
+  }
+
+  /** CREATE TABLE AS: the change, then an INSERT or a REFRESH as text, planned after the change. */
+  record CreateTableAs(List<CatalogChange> changes, String insertSql, List<DataType> parameters)
+      implements Command {}
+
+  /**
+   * REFRESH MATERIALIZED VIEW: the view is emptied and filled again.
+   *
+   * @param insertSql an INSERT, or null to leave the view empty
+   */
+  record RefreshView(TableDefinition view, @Nullable String insertSql) implements Command {}
+
+  /**
+   * REFRESH MATERIALIZED VIEW of a continuous aggregate: its stale rows are replaced.
+   *
+   * @param withData false to forget all rows that are not final, and compute none
+   * @param staleSql a query for the ids of the rows that are replaced
+   * @param insertSql an INSERT of those that replace them
+   * @param progressSql a query for one row: the largest id of the rows that are added, and the time
+   *     before which buckets are final now; each NULL where there is none
+   */
+  record RefreshContinuous(
+      TableDefinition view, boolean withData, String staleSql, String insertSql, String progressSql)
+      implements Command {
+    /** The statement for a view. */
+    public static String sql(TableDefinition view) {
+      return "REFRESH MATERIALIZED VIEW "
+          + Identifiers.text(view.name().schema())
+          + '.'
+          + Identifiers.text(view.name().name());
+    }
+  }
+
+  /**
+   * Says which buckets of a new continuous aggregate are final: those before a query's one value.
+   */
+  record SetFinalBefore(TableDefinition view, String timeSql) implements Command {}
+
+  /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */
+  record PrepareNamed(String name, NamedStatement statement) implements Command {}
+
+  /**
+   * EXECUTE, until the session has put the statement of that name in its place.
+   *
+   * @param before the text before it, as in CREATE TABLE ... AS EXECUTE
+   */
+  record ExecuteNamed(String name, List<String> arguments, String before, String behind)
+      implements Command {}
+
+  /** DEALLOCATE; null for all. */
+  record DeallocateNamed(@Nullable String name) implements Command {}
+
+  /** ALTER TABLE SET TIER, with the rows of the table and of each descendant. */
+  record SetTier(TableDefinition table, TierPlace target, List<Rows> parts) implements Command {
+    /** The rows of one table: {@code ids} returns their row ids in its only column. */
+    public record Rows(TableDefinition table, PlannedStatement.Query ids) {}
+  }
+
+  /** CLUSTER, by the column with an id. */
+  record Cluster(TableDefinition table, int columnId) implements Command {}
+
+  /**
+   * TRUNCATE, with the sequences that RESTART IDENTITY sets back.
+   *
+   * @param partitions rows of other tables that go, too
+   */
+  record Truncate(
+      List<TableDefinition> tables, List<RestartSequence> restarts, List<SomeRows> partitions)
+      implements Command {}
+
+  /** Rows of a table: {@code rowIdsSql} is a query for their ids. */
+  record SomeRows(TableDefinition table, String rowIdsSql) {}
+
+  /**
+   * A definition that takes several commands, which may depend on what a query gives.
+   *
+   * @param tag what the statement did, in upper case
+   * @param valuesSql a query for one row of texts, or null
+   * @param steps the commands for these texts, each authorized; or it raises what is wrong
+   */
+  record InSteps(
+      String tag, @Nullable String valuesSql, Function<List<@Nullable String>, List<Command>> steps)
+      implements Command {}
+
+  /** ALTER SEQUENCE RESTART: the sequence goes on with {@code value}. */
+  record RestartSequence(SequenceDefinition sequence, long value) implements Command {}
+
+  /** BEGIN or START TRANSACTION; null means the session's default. */
+  record Begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean deferrable)
+      implements Command {}
+
+  /** COMMIT; with {@code chain} a transaction of the same properties follows. */
+  record Commit(boolean chain) implements Command {}
+
+  /** ROLLBACK; with {@code chain} a transaction of the same properties follows. */
+  record Rollback(boolean chain) implements Command {}
+
+  /**
+   * LOCK TABLE.
+   *
+   * @param atOnce fails when another transaction has the lock
+   * @param explicit false for a step of another command
+   */
+  record LockTables(List<TableDefinition> tables, LockMode mode, boolean atOnce, boolean explicit)
+      implements Command {
+    public LockTables {
+      tables = List.copyOf(tables);
+    }
+  }
+
+  /** DISCARD: which parts of the session's state are forgotten. */
+  record Discard(boolean plans, boolean sequences, boolean temporaryTables, boolean rest)
+      implements Command {}
+
+  /** SET CONSTRAINTS; without names for ALL. */
+  record SetConstraints(List<QualifiedName> names, boolean deferred) implements Command {}
+
+  /** A definition in stages; each is planned, and authorized, when the one before has run. */
+  record Stages(String tag, List<Function<PlanningContext, Command>> stages) implements Command {}
+
+  record Savepoint(String name) implements Command {}
+
+  record ReleaseSavepoint(String name) implements Command {}
+
+  record RollbackToSavepoint(String name) implements Command {}
+
+  /** SET name = value; a null value resets to the default. */
+  record SetOption(String name, @Nullable String value) implements Command {}
+
+  /** ALTER SYSTEM; a null value resets the setting, a null name all of them. */
+  record AlterSystem(@Nullable String name, @Nullable String value) implements Command {}
+
+  /** SHOW of one setting or, with a null name, of all: columns name, value. */
+  record ShowOption(@Nullable String name) implements Command {}
+
+  record SetSchema(String schema) implements Command {}
+
+  /** SET ROLE; null for the session's own user. */
+  record SetRole(@Nullable String role) implements Command {}
+
+  /** LISTEN. */
+  record Listen(String channel) implements Command {}
+
+  /** UNLISTEN; null for all channels. */
+  record Unlisten(@Nullable String channel) implements Command {}
+
+  /** NOTIFY, which those who listen hear of when the transaction has committed. */
+  record Notify(String channel, String payload) implements Command {}
+
+  /**
+   * SET LOCAL: a change that holds until the transaction ends.
+   *
+   * @param change SetOption, SetSchema or SetRole
+   */
+  record SetLocal(Command change) implements Command {}
+
+  /**
+   * SET TRANSACTION or SET SESSION CHARACTERISTICS; null for what stays as it is.
+   *
+   * @param session whether it holds for the transactions to come, too
+   */
+  record SetTransaction(
+      @Nullable IsolationLevel isolation, @Nullable Boolean readOnly, boolean session)
+      implements Command {}
+
+  /** SET TRANSACTION SNAPSHOT. */
+  record SetSnapshot(String id) implements Command {}
+
+  /**
+   * COPY table FROM file.
+   *
+   * @param columns ordinals that the file's fields go to, in order
+   * @param listed whether the statement lists them, so that a header does not choose others
+   * @param file its name, or a pattern; null for STDIN
+   * @param data the rows of STDIN where they follow in the statement's text, or null
+   * @param format its name, or empty when the file's name tells it
+   */
+  record CopyFrom(
+      TableDefinition table,
+      List<Integer> columns,
+      boolean listed,
+      @Nullable String file,
+      @Nullable String data,
+      String format,
+      FileOptions options,
+      @Nullable String conditionSql)
+      implements Command {
+
+    /** INSERT with one parameter for each of some columns, planned and executed in batches. */
+    public String insertSql(List<Integer> ordinals) {
+      return InsertText.of(table, ordinals, conditionSql);
+    }
+  }
+
+  /**
+   * COPY query TO file.
+   *
+   * @param format its name, or empty when the file's name tells it
+   */
+  record CopyTo(PlannedStatement.Query query, String file, String format, FileOptions options)
+      implements Command {}
+
+  /**
+   * CREATE DATABASE.
+   *
+   * @param template the database to copy, or null
+   * @param owner the role that owns its default schema, or null
+   * @param notice a sentence for a SQLWarning, or null
+   */
+  record CreateDatabase(
+      String name,
+      @Nullable String template,
+      @Nullable String owner,
+      boolean ifNotExists,
+      @Nullable String notice)
+      implements Command {}
+
+  /** DROP DATABASE; with {@code force} it ends the sessions of the database. */
+  record DropDatabase(String name, boolean ifExists, boolean force) implements Command {}
+
+  /**
+   * CREATE TOKEN.
+   *
+   * @param name null for a random one
+   * @param role null for the current one
+   * @param values a query for one row: the lifetime, the rate, and a text for each of the settings
+   */
+  record CreateToken(
+      @Nullable String name,
+      @Nullable String role,
+      List<QualifiedName> tables,
+      List<Privilege> actions,
+      List<String> settings,
+      PlannedStatement.Query values)
+      implements Command {
+    @Override
+    public List<DataType> parameters() {
+      return values.parameters();
+    }
+  }
+
+  /** REVOKE TOKEN. */
+  record RevokeToken(String name) implements Command {}
+
+  record Checkpoint() implements Command {}
+
+  /** CHECK DATABASE: one row a problem, columns severity and message. */
+  record CheckDatabase() implements Command {}
+
+  /** ALTER DATABASE ROTATE ENCRYPTION KEY. */
+  record RotateEncryptionKey() implements Command {}
+
+  /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
+  record ChangeNodes(NodeChange change) implements Command {}
+
+  /**
+   * Changes the shards, and waits until all rows are in place.
+   *
+   * @param added how many shards to add, or null
+   * @param onlyIfNone whether they are added only to a database without shards
+   * @param split the shard to split, or null
+   */
+  record ChangeShards(@Nullable Integer added, boolean onlyIfNone, @Nullable Integer split)
+      implements Command {}
+
+  /** ALTER DATABASE {MOVE SHARD | SET}. */
+  record PlaceShards(PlacementChange change) implements Command {}
+
+  /** BACKUP DATABASE TO a folder. */
+  record BackupDatabase(String folder) implements Command {}
+
+  /** BACKUP VERIFY: fails where the backup is damaged. */
+  record VerifyBackup(String folder) implements Command {}
+
+  /**
+   * RESTORE DATABASE into a new directory.
+   *
+   * @param logFolders more of the log than the backup has
+   * @param untilMillis the moment to restore, in milliseconds since 1970, or null for the end
+   */
+  record RestoreDatabase(
+      String folder, String directory, List<String> logFolders, @Nullable Long untilMillis)
+      implements Command {
+    public RestoreDatabase {
+      logFolders = List.copyOf(logFolders);
+    }
+  }
+
+  /** ANALYZE; null means all tables. */
+  record Analyze(@Nullable TableDefinition table) implements Command {}
+
+  /** ANALYZE COMPRESSION: one row a column. */
+  record AnalyzeCompression(TableDefinition table) implements Command {}
+
+  /**
+   * CALL, or DO, whose block is a procedure without a name.
+   *
+   * @param arguments a query for one row of them, or null without any
+   * @param columns the output parameters
+   * @param receivers for each of those, the statement's parameter that is its argument, or -1
+   */
+  record RunProcedure(
+      String tag,
+      InterpretedFunction procedure,
+      PlannedStatement.@Nullable Query arguments,
+      List<PlannedStatement.ResultColumn> columns,
+      List<Integer> receivers)
+      implements Command {
+    @Override
+    public List<DataType> parameters() {
+      return arguments == null ? List.of() : arguments.parameters();
+    }
+  }
+
+  /** VECTOR_INDEX_ACCURACY and other administrative calls that need expressions evaluated once. */
+  record Call(String name, List<Expression> arguments, List<DataType> parameters)
+      implements Command {}
+}

@@ -1,0 +1,99 @@
+package io.phenixdb.planner.plan.command;
+
+import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
+import io.phenixdb.planner.plan.command.PlannedStatement.Query;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.EnumType;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Results as clients read them: the values of enumerations are texts, their labels. Stateless. */
+public final class ShownResults {
+  /** The name of a modification whose rows are converted. */
+  private static final String CHANGED = "$changed";
+
+  private ShownResults() {}
+
+  /** A statement whose result has types that clients know. */
+  public static PlannedStatement of(PlannedStatement statement) {
+    return switch (statement) {
+      case Query query -> of(query);
+      case Modification modification -> of(modification);
+      default -> statement;
+    };
+  }
+
+  /** A query whose columns are of types that clients know. */
+  public static Query of(Query query) {
+    return isShown(query.plan().columns())
+        ? query
+        : new Query(converted(query.plan()), columns(query.columns()), query.parameters());
+  }
+
+  /** The same for what a modification returns. */
+  public static Modification of(Modification statement) {
+    ModifyPlan plan = statement.plan();
+    if (isShown(plan.columns())) {
+      return statement;
+    }
+
+    List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
+    PhysicalPlan last = plan;
+    if (plan instanceof ModifyPlan.WithModifications all) {
+      parts.addAll(all.parts());
+      last = all.last();
+    }
+    if (last instanceof ModifyPlan) {
+      parts.add(new PhysicalPlan.NamedQuery(CHANGED, last));
+      last = new PhysicalPlan.WorkingTable(CHANGED, last.columns(), plan.notes());
+    }
+    ModifyPlan shown =
+        new ModifyPlan.WithModifications(
+            parts, converted(last), shown(plan.columns()), plan.notes());
+    return new Modification(shown, columns(statement.columns()), statement.parameters());
+  }
+
+  private static boolean isShown(List<PlanColumn> columns) {
+    return columns.stream().allMatch(column -> column.type().shown().equals(column.type()));
+  }
+
+  private static PhysicalPlan converted(PhysicalPlan plan) {
+    List<Expression> values = new ArrayList<>();
+    for (int i = 0; i < plan.columns().size(); i++) {
+      values.add(shown(new Expression.Column(i, plan.columns().get(i).type())));
+    }
+    return new PhysicalPlan.Project(plan, values, shown(plan.columns()), plan.notes());
+  }
+
+  private static Expression shown(Expression value) {
+    DataType type = value.type().shown();
+    return type.equals(value.type()) ? value : new Expression.Cast(value, type, false);
+  }
+
+  private static List<PlanColumn> shown(List<PlanColumn> columns) {
+    return columns.stream()
+        .map(column -> new PlanColumn(column.name(), column.type().shown(), column.nullable()))
+        .toList();
+  }
+
+  private static List<ResultColumn> columns(List<ResultColumn> columns) {
+    return columns.stream()
+        .map(column ->
+            new ResultColumn(
+                column.label(),
+                column.type().shown(),
+                column.nullable(),
+                column.schema(),
+                column.table(),
+                column.column(),
+                column.autoIncrement(),
+                column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0,
+                column.isVoid()))
+        .toList();
+  }
+}

@@ -1,0 +1,102 @@
+package io.phenixdb.planner.plan.physical;
+
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells queries that change something beside giving rows, such as the next value of a sequence:
+ * they have to run whether or not somebody reads the rows. Stateless.
+ */
+public final class Effects {
+  private Effects() {}
+
+  /** Whether a plan has effects. */
+  public static boolean of(PhysicalPlan plan) {
+    return of(plan, ScalarFunction::hasEffect);
+  }
+
+  /** Whether a plan takes a value from a sequence or calls one of some functions. */
+  public static boolean of(PhysicalPlan plan, Predicate<ScalarFunction> counts) {
+    return of(plan, counts, true);
+  }
+
+  /** Whether a plan calls one of some functions. */
+  public static boolean callsFunction(PhysicalPlan plan, Predicate<ScalarFunction> counts) {
+    return of(plan, counts, false);
+  }
+
+  /** Whether a plan reads or changes anything but constants and the results of functions. */
+  public static boolean readsTables(PhysicalPlan plan) {
+    boolean itself =
+        switch (plan) {
+          case PhysicalPlan.Values _,
+              PhysicalPlan.Project _,
+              PhysicalPlan.Filter _,
+              PhysicalPlan.TableFunction _,
+              PhysicalPlan.Limit _,
+              PhysicalPlan.Sort _ ->
+              false;
+          default -> true;
+        };
+    return itself
+        || Stream.concat(SubqueryPlans.of(plan).stream(), plan.inputs().stream())
+            .anyMatch(Effects::readsTables);
+  }
+
+  /**
+   * Whether a plan is one scan of a table, whose rows are filtered and computed without reading any
+   * other.
+   */
+  public static boolean isSingleScan(PhysicalPlan plan) {
+    return SubqueryPlans.of(plan).isEmpty()
+        && switch (plan) {
+          case PhysicalPlan.SegmentScan _ -> true;
+          case PhysicalPlan.Project _, PhysicalPlan.Filter _, PhysicalPlan.Limit _ ->
+              isSingleScan(plan.inputs().getFirst());
+          default -> false;
+        };
+  }
+
+  /** Whether a plan calls a function that is interpreted, of those that pass a test. */
+  public static boolean callsRoutine(PhysicalPlan plan, Predicate<FunctionDefinition> test) {
+    return of(
+        plan,
+        function ->
+            function instanceof InterpretedFunction routine && test.test(routine.definition()),
+        false);
+  }
+
+  private static boolean of(
+      PhysicalPlan plan, Predicate<ScalarFunction> counts, boolean sequences) {
+    return SubqueryPlans.expressions(plan).anyMatch(part -> of(part, counts, sequences))
+        || SubqueryPlans.of(plan).stream().anyMatch(part -> of(part, counts, sequences))
+        || plan.inputs().stream().anyMatch(part -> of(part, counts, sequences));
+  }
+
+  private static boolean of(
+      @Nullable Expression expression, Predicate<ScalarFunction> counts, boolean sequences) {
+    return switch (expression) {
+      case null -> false;
+      case Expression.NextValue next -> sequences;
+      case Expression.Call call ->
+          counts.test(call.function())
+              || call.arguments().stream().anyMatch(part -> of(part, counts, sequences));
+      case Expression.Cast cast -> of(cast.operand(), counts, sequences);
+      case Expression.Case choice ->
+          Stream.of(choice.conditions(), choice.results(), List.of(choice.otherwise()))
+              .flatMap(List::stream)
+              .anyMatch(part -> of(part, counts, sequences));
+      case Expression.InList list -> of(list.operand(), counts, sequences);
+      case Expression.Column column -> false;
+      case Expression.Constant constant -> false;
+      case Expression.Parameter parameter -> false;
+      case Expression.ScalarSubquery subquery -> false; // its plan is looked at by itself
+      case Expression.ExistsSubquery subquery -> false;
+    };
+  }
+}

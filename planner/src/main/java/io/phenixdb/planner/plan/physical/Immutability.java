@@ -1,0 +1,122 @@
+package io.phenixdb.planner.plan.physical;
+
+import io.phenixdb.parser.datetime.DatetimeParser;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Tells expressions whose value follows from the row alone from those that depend on the moment,
+ * the session or chance. Only the former can be stored. Stateless.
+ */
+public final class Immutability {
+  private Immutability() {}
+
+  /** Whether an expression has the same value for the same row, at any time and for anyone. */
+  public static boolean isImmutable(Expression expression) {
+    return switch (expression) {
+      case Expression.Call call -> isImmutable(call) && areImmutable(call.arguments());
+      case Expression.Cast cast -> isImmutable(cast) && isImmutable(cast.operand());
+      case Expression.Case choice ->
+          areImmutable(choice.conditions())
+              && areImmutable(choice.results())
+              && isImmutable(choice.otherwise());
+      case Expression.InList list -> isImmutable(list.operand()) && areImmutable(list.values());
+      case Expression.Column column -> true;
+      case Expression.Constant constant -> true;
+      case Expression.Parameter parameter -> false;
+      case Expression.ScalarSubquery subquery -> false;
+      case Expression.ExistsSubquery subquery -> false;
+      case Expression.NextValue next -> false;
+    };
+  }
+
+  /** Whether an expression has one value throughout a statement, whatever the row is. */
+  public static boolean isSteadyInStatement(Expression expression) {
+    return switch (expression) {
+      case Expression.Call call ->
+          call.function().isSteadyFor(Stability.STATEMENT)
+              && call.arguments().stream().allMatch(Immutability::isSteadyInStatement);
+      case Expression.Cast cast -> isSteadyInStatement(cast.operand());
+      case Expression.Constant constant -> true;
+      case Expression.Parameter parameter -> true;
+      case Expression.ScalarSubquery subquery -> true;
+      case Expression.ExistsSubquery subquery -> true;
+      case Expression.Case choice -> false;
+      case Expression.InList list -> false;
+      case Expression.Column column -> false;
+      case Expression.NextValue next -> false;
+    };
+  }
+
+  private static boolean areImmutable(List<Expression> expressions) {
+    return expressions.stream().allMatch(Immutability::isImmutable);
+  }
+
+  /** A moment as anything else depends on the session's time zone, and "today" on the clock. */
+  private static boolean isImmutable(Expression.Cast cast) {
+    return (isMoment(cast.operand()) == isMoment(cast)
+            || isNull(cast.operand())
+            || readsText(cast, DatetimeParser::isFixedInstant))
+        && !readsText(cast, DatetimeParser::isRelative);
+  }
+
+  /** Whether a cast reads a constant date or time whose value differs between sessions. */
+  public static boolean readsSessionText(Expression.Cast cast) {
+    return readsText(cast, DatetimeParser::dependsOnSession);
+  }
+
+  private static boolean readsText(Expression.Cast cast, Predicate<String> test) {
+    return switch (cast.type().kind()) {
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ ->
+          cast.operand() instanceof Expression.Constant(byte[] text, DataType _)
+              && test.test(new String(text, StandardCharsets.UTF_8));
+      default -> false;
+    };
+  }
+
+  private static boolean isMoment(Expression expression) {
+    return expression.type().kind() == TypeKind.TIMESTAMP_TZ;
+  }
+
+  private static boolean isNull(Expression expression) {
+    return expression instanceof Expression.Constant constant && constant.value() == null;
+  }
+
+  private static boolean isImmutable(Expression.Call call) {
+    boolean zoned = isMoment(call) || call.arguments().stream().anyMatch(Immutability::isMoment);
+    return switch (call.function()) {
+      // These compare moments, or choose among them.
+      case LogicOperator operator -> true;
+      case InterpretedFunction routine -> isImmutable(routine.definition());
+      case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
+      // Its zone is an argument, or UTC.
+      case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
+      // These use no zone.
+      case DatetimeFunction.DATE_BIN, DatetimeFunction.ISFINITE -> true;
+
+      default -> call.function().isSteadyFor(Stability.IMMUTABLE) && !zoned;
+    };
+  }
+
+  /**
+   * A function that does not say so is taken to be immutable if it computes with its arguments
+   * alone.
+   */
+  private static boolean isImmutable(FunctionDefinition function) {
+    FunctionDefinition.Volatility declared = function.traits().volatility();
+    return declared == null
+        ? function.language() == FunctionDefinition.Language.PLPGSQL
+            && Body.ofPlpgsql(function.body()).computesOnly()
+        : declared == FunctionDefinition.Volatility.IMMUTABLE;
+  }
+}

@@ -1,0 +1,95 @@
+package io.phenixdb.planner.plan.physical;
+
+import io.phenixdb.storage.runtime.protocol.WireName;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a filter implies about the columns of an index. Every row that passes the filter satisfies
+ * it, but not the other way round. Its values are computed once when the scan starts, and it is
+ * turned into ranges of keys then.
+ */
+public sealed interface KeyCondition {
+  /** Holds for every row. */
+  KeyCondition TRUE = new And(List.of());
+
+  /** A condition on one column. */
+  sealed interface OfColumn extends KeyCondition {
+    /** The position of the column in the index. */
+    int position();
+  }
+
+  /** All parts hold. */
+  @WireName("And")
+  record And(List<KeyCondition> parts) implements KeyCondition {
+    public And {
+      parts = List.copyOf(parts);
+    }
+  }
+
+  /** Some part holds. */
+  @WireName("Or")
+  record Or(List<KeyCondition> parts) implements KeyCondition {
+    public Or {
+      parts = List.copyOf(parts);
+    }
+  }
+
+  /** How a column compares with a value. */
+  enum Comparison {
+    EQUAL,
+    LESS,
+    LESS_OR_EQUAL,
+    GREATER,
+    GREATER_OR_EQUAL;
+
+    /** The comparison with its sides exchanged. */
+    public Comparison reversed() {
+      return switch (this) {
+        case EQUAL -> EQUAL;
+        case LESS -> GREATER;
+        case LESS_OR_EQUAL -> GREATER_OR_EQUAL;
+        case GREATER -> LESS;
+        case GREATER_OR_EQUAL -> LESS_OR_EQUAL;
+      };
+    }
+
+    /** The comparison that holds for equal values too. */
+    public Comparison inclusive() {
+      return switch (this) {
+        case LESS -> LESS_OR_EQUAL;
+        case GREATER -> GREATER_OR_EQUAL;
+        case EQUAL, LESS_OR_EQUAL, GREATER_OR_EQUAL -> this;
+      };
+    }
+  }
+
+  /** The column compares so with a value, which is represented as the column's values are. */
+  @WireName("Compare")
+  record Compare(int position, Comparison comparison, Expression value) implements OfColumn {}
+
+  /** The column equals an element of an array. */
+  @WireName("AnyOf")
+  record AnyOf(int position, Expression array) implements OfColumn {}
+
+  /** The column is NULL, or with {@code negated} it is not. */
+  @WireName("IsNull")
+  record IsNull(int position, boolean negated) implements OfColumn {}
+
+  /**
+   * The column starts with a text.
+   *
+   * @param escape if not null, {@code text} is a pattern of LIKE with this escape character, and
+   *     its characters before the first wildcard count
+   */
+  @WireName("StartsWith")
+  record StartsWith(int position, Expression text, @Nullable Expression escape)
+      implements OfColumn {}
+
+  /**
+   * The row has all terms of an array, or some of them. The conditions of an inverted index are
+   * made of these.
+   */
+  @WireName("HasTerms")
+  record HasTerms(Expression terms, boolean all) implements KeyCondition {}
+}

@@ -1,0 +1,287 @@
+package io.phenixdb.planner.plan.physical;
+
+import io.phenixdb.planner.catalog.foreign.ForeignLogin;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.RowLockMode;
+import io.phenixdb.storage.runtime.protocol.NotSent;
+import io.phenixdb.storage.runtime.protocol.WireName;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The root of a statement that changes rows. Output: the RETURNING columns (empty without
+ * RETURNING); the update count is counted beside.
+ */
+public sealed interface ModifyPlan extends PhysicalPlan {
+
+  /** INSERT, UPDATE, DELETE or MERGE. */
+  sealed interface OfTable extends ModifyPlan {
+    /** The table that changes. */
+    TableDefinition table();
+
+    /** The id of the view of the partition that the statement names, or 0. */
+    default long partitionId() {
+      return 0;
+    }
+
+    /**
+     * Whether the table stands for a view whose INSTEAD OF triggers make the change. The input of
+     * an UPDATE or DELETE then ends with the old row.
+     */
+    default boolean isOfView() {
+      return partitionId() == table().id();
+    }
+
+    PhysicalPlan input();
+
+    /**
+     * CHECK constraints to hold for each new row: conditions over the table's columns that must not
+     * be false (23514).
+     */
+    List<Check> checks();
+
+    /**
+     * RETURNING expressions over the table's columns (the new row; the old one for DELETE), empty
+     * for none. The further columns of the input of an UPDATE or DELETE follow. Then come the old
+     * row and two flags, each TRUE or NULL: whether there is an old row, and whether there is a new
+     * one.
+     */
+    List<Expression> returning();
+
+    @Override
+    default List<PhysicalPlan> inputs() {
+      return List.of(input());
+    }
+  }
+
+  /**
+   * Modifications that WITH names, then the statement that they stand before. All of them read what
+   * was there before the first; each runs once, and the rows that it returns are the working table
+   * of its name.
+   *
+   * @param parts modifications, in the order in which they change their tables, and queries
+   * @param last a query, or a modification that changes its table after the parts
+   * @param counted names of the parts whose changed rows count as those of the statement
+   */
+  @WireName("WithModifications")
+  record WithModifications(
+      List<NamedQuery> parts,
+      PhysicalPlan last,
+      List<PlanColumn> columns,
+      PlanNotes notes,
+      Set<String> counted)
+      implements ModifyPlan {
+    public WithModifications {
+      parts = List.copyOf(parts);
+      counted = Set.copyOf(counted);
+    }
+
+    /** A statement that counts the rows of its last plan alone. */
+    public WithModifications(
+        List<NamedQuery> parts, PhysicalPlan last, List<PlanColumn> columns, PlanNotes notes) {
+      this(parts, last, columns, notes, Set.of());
+    }
+
+    @Override
+    public List<PhysicalPlan> inputs() {
+      return Stream.concat(parts.stream().map(NamedQuery::plan), Stream.of(last)).toList();
+    }
+  }
+
+  /**
+   * A condition over the table's columns.
+   *
+   * @param name of the constraint; unused for policies
+   */
+  record Check(String name, Expression condition, Rule rule) {
+    /** What a row must satisfy. */
+    public enum Rule {
+      /** A CHECK constraint, which must not be false (23514). */
+      CONSTRAINT,
+      /**
+       * That the column of the check's name has a value in a partition: must not be false (23502).
+       */
+      NOT_NULL,
+      /** A value of any type that raises an error where it violates a domain. */
+      DOMAIN,
+      /** Row policies for rows that are inserted: must be true (42501). */
+      INSERT_POLICY,
+      /** Row policies for rows that updates leave behind: must be true (42501). */
+      UPDATE_POLICY,
+      /** The condition of a view with CHECK OPTION: must be true (44000). */
+      CHECK_OPTION,
+      /** That a partition takes the row, or the one that is written to: must be true (23514). */
+      PARTITION
+    }
+  }
+
+  /**
+   * INSERT. Input: one column a table column, defaults and generated values filled in.
+   *
+   * @param onConflict or null
+   * @param identityColumns ordinals of identity columns whose explicit values advance their
+   *     sequence
+   * @param foreign null for a local table
+   */
+  @WireName("Insert")
+  record Insert(
+      TableDefinition table,
+      long partitionId,
+      PhysicalPlan input,
+      @Nullable OnConflict onConflict,
+      List<Integer> identityColumns,
+      List<Check> checks,
+      List<Expression> returning,
+      List<PlanColumn> columns,
+      PlanNotes notes,
+      @Nullable ForeignInsert foreign)
+      implements OfTable {
+    /** An INSERT into a local table. */
+    public Insert(
+        TableDefinition table,
+        long partitionId,
+        PhysicalPlan input,
+        @Nullable OnConflict onConflict,
+        List<Integer> identityColumns,
+        List<Check> checks,
+        List<Expression> returning,
+        List<PlanColumn> columns,
+        PlanNotes notes) {
+      this(
+          table,
+          partitionId,
+          input,
+          onConflict,
+          identityColumns,
+          checks,
+          returning,
+          columns,
+          notes,
+          null);
+    }
+  }
+
+  /**
+   * How rows get into a foreign table.
+   *
+   * @param omitted ordinals of the columns that get no value here, so that the source fills them
+   */
+  record ForeignInsert(ForeignLogin login, Set<Integer> omitted) {}
+
+  /**
+   * ON CONFLICT.
+   *
+   * @param key position among {@code table.keys()} of the conflict target, -1 for any key
+   * @param update null for DO NOTHING; else the whole new row, expressions over the existing row's
+   *     columns then the proposed row's
+   * @param assigned ordinals of the columns that DO UPDATE sets
+   * @param where condition over the same columns for DO UPDATE, or null
+   * @param reachable what row policies demand of an existing row that is updated, over its columns,
+   *     or null; 42501 where it is not true
+   */
+  record OnConflict(
+      int key,
+      @Nullable List<Expression> update,
+      List<Integer> assigned,
+      @Nullable Expression where,
+      @Nullable Expression reachable) {}
+
+  /**
+   * UPDATE. Input: the row id, then one column a table column with the new values.
+   *
+   * @param assigned ordinals of the columns that are set; the others keep their values
+   */
+  @WireName("Update")
+  record Update(
+      TableDefinition table,
+      long partitionId,
+      PhysicalPlan input,
+      List<Integer> assigned,
+      List<Check> checks,
+      List<Expression> returning,
+      List<PlanColumn> columns,
+      PlanNotes notes)
+      implements OfTable {}
+
+  /**
+   * SELECT ... FOR UPDATE or FOR SHARE. Input: the row id, then one column a table column, in the
+   * order in which rows are locked.
+   *
+   * @param strength that of the mode, for the released message layout
+   * @param locked what happens at a row that another transaction has locked
+   * @param keepsRowIds always true, for the released message layout
+   * @param limit how many rows are locked at most: a constant or parameter, or null
+   * @param offset how many rows that could be locked are left out first, or null
+   * @param joined empty for one table; for a join the tables that are locked, and the input has the
+   *     values that {@code returning} reads, and then a row id or NULL for each of them
+   */
+  @WireName("Lock")
+  record Lock(
+      TableDefinition table,
+      PhysicalPlan input,
+      @NotSent RowLockMode mode,
+      LockStrength strength,
+      Locked locked,
+      boolean keepsRowIds,
+      @Nullable Expression limit,
+      @Nullable Expression offset,
+      List<TableDefinition> joined,
+      List<Expression> returning,
+      List<PlanColumn> columns,
+      PlanNotes notes)
+      implements OfTable {
+    @Override
+    public List<Check> checks() {
+      return List.of();
+    }
+  }
+
+  /** What happens at a row that another transaction has locked. */
+  enum Locked {
+    /** The statement waits for it. */
+    WAIT,
+    /** 55P03. */
+    FAIL,
+    /** The row is left out. */
+    SKIP
+  }
+
+  /**
+   * DELETE. Input: the row id, then one column a table column (old values) when there is RETURNING.
+   */
+  @WireName("Delete")
+  record Delete(
+      TableDefinition table,
+      long partitionId,
+      PhysicalPlan input,
+      List<Check> checks,
+      List<Expression> returning,
+      List<PlanColumn> columns,
+      PlanNotes notes)
+      implements OfTable {}
+
+  /**
+   * MERGE. Input: the action (INTEGER: 0 none, 1 insert, 2 update, 3 delete, 4 refused by a row
+   * policy, 42501, 5 insert what is left of a row and do not count it), the row id of the matched
+   * row (NULL when not matched), then one column a table column. A target row that would be changed
+   * twice raises 21000.
+   *
+   * @param events the kinds of its actions
+   * @param assigned ordinals of the columns that its UPDATE actions set
+   */
+  @WireName("Merge")
+  record Merge(
+      TableDefinition table,
+      PhysicalPlan input,
+      Set<TriggerDefinition.Event> events,
+      List<Integer> assigned,
+      List<Check> checks,
+      List<Expression> returning,
+      List<PlanColumn> columns,
+      PlanNotes notes)
+      implements OfTable {}
+}

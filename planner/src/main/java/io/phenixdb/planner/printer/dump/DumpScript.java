@@ -1,0 +1,378 @@
+package io.phenixdb.planner.printer.dump;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.session.DdlText;
+import io.phenixdb.planner.statement.ddl.session.PartitionText;
+import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Lineage;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.catalog.StoredTexts;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TierDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.engine.SequencePlace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The script that makes an equal database of an empty one. Used once.
+ *
+ * <ol>
+ *   <li>Schemas, tiers, sequences, types, functions, and tables with their keys and partitions. A
+ *       materialized view is a plain table at first.
+ *   <li>The rows.
+ *   <li>Indexes, graphs and views.
+ *   <li>What would act on rows while they are loaded, or may need all of the above: identities,
+ *       foreign keys, defaults and checks that call functions, triggers and retention.
+ *   <li>Roles, policies, owners and privileges.
+ * </ol>
+ */
+public final class DumpScript {
+  private final Catalog catalog;
+  private final DumpState state;
+  private final DdlText text;
+  private final List<TableDefinition> tables;
+  private final List<DumpStep> steps = new ArrayList<>();
+  private String schema = "";
+
+  private DumpScript(Catalog catalog, DumpState state) {
+    this.catalog = catalog;
+    this.state = state;
+    this.text = new DdlText(catalog);
+    this.tables = permanent(catalog.tables());
+  }
+
+  /** The steps for a catalog, in their order. Temporary objects are not among them. */
+  public static List<DumpStep> of(Catalog catalog, DumpState state) {
+    DumpScript script = new DumpScript(catalog, state);
+    script.definitions();
+    script.tables.forEach(script::table);
+    script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, state)));
+    script.indexesAndViews();
+    script.rules();
+    script.access();
+    new CommentText(catalog).statements().forEach(script::add);
+    return script.steps;
+  }
+
+  static boolean isPermanent(String schema) {
+    return !schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
+  }
+
+  private static <T> List<T> permanent(Map<QualifiedName, T> objects) {
+    return objects.entrySet().stream()
+        .filter(each -> isPermanent(each.getKey().schema()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private void add(String statement) {
+    use(Catalog.DEFAULT_SCHEMA);
+    steps.add(DumpStep.of(statement));
+  }
+
+  /**
+   * A statement with texts of an object, in their dialect. An unbound text may need its owner's
+   * schema.
+   */
+  private void add(SchemaMember object, String statement) {
+    List<StoredText> texts =
+        (object instanceof PropertyGraphDefinition graph ? graph.tableIds() : List.of(object.id()))
+            .stream()
+                .flatMap(id -> StoredTexts.of(catalog, id).stream())
+                .filter(each -> statement.contains(each.sql()))
+                .sorted(Comparator.comparingInt(each -> each.sql().length()))
+                .toList();
+    use(
+        texts.stream().anyMatch(each -> catalog.binding(each.ownerId(), each.sql()) == null)
+            ? object.name().schema()
+            : Catalog.DEFAULT_SCHEMA);
+    boolean postgres =
+        !texts.isEmpty()
+            && catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
+                instanceof Binding binding
+            && binding.dialect() == Dialect.POSTGRESQL;
+    (postgres
+            ? Stream.of("SET catalog_names = postgresql", statement, "RESET catalog_names")
+            : Stream.of(statement))
+        .map(DumpStep::of)
+        .forEach(steps::add);
+  }
+
+  private void use(String wanted) {
+    if (!schema.equals(wanted)) {
+      schema = wanted;
+      steps.add(DumpStep.of("SET SCHEMA " + Identifiers.text(wanted)));
+    }
+  }
+
+  /** Whether a default or a check needs a statement of its own, when everything else exists. */
+  private boolean isLate(SchemaMember owner, @Nullable String sql) {
+    if (sql == null) {
+      return false;
+    }
+    return catalog.binding(owner.id(), sql) instanceof Binding binding
+        ? binding.dialect() == Dialect.POSTGRESQL
+            || binding.references().stream()
+                .map(Reference::objectId)
+                .anyMatch(id ->
+                    id > 0
+                        && id != owner.id()
+                        && catalog.sequence(id) == null
+                        && (catalog.type(id) == null || owner instanceof TypeDefinition))
+        : catalog.functions().stream()
+            .anyMatch(each -> FunctionBodies.mentions(sql, each.name().name()));
+  }
+
+  private void definitions() {
+    if (catalog.sharding().hasShards()) {
+      add("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + catalog.sharding().map().count());
+    }
+    for (String name : catalog.schemas()) {
+      if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
+        add("CREATE SCHEMA " + Identifiers.text(name));
+      }
+    }
+    catalog.tiers().stream()
+        .sorted(Comparator.comparing(TierDefinition::name))
+        .forEach(tier -> add(DdlText.of(tier)));
+    catalog.servers().forEach(server -> add(new ServerText(server).creation()));
+    permanent(catalog.collations()).forEach(collation -> add(DdlText.of(collation)));
+    Set<Long> identities =
+        tables.stream()
+            .flatMap(table -> table.columns().stream())
+            .filter(column -> column.identity().isDeclared())
+            .map(ColumnDefinition::sequenceId)
+            .collect(Collectors.toSet());
+    permanent(catalog.sequences()).stream()
+        .filter(sequence -> !identities.contains(sequence.id()))
+        .forEach(sequence -> add(text.of(sequence)));
+    Set<Long> written = new HashSet<>();
+    permanent(catalog.types()).forEach(type -> type(type, written));
+    catalog.functions().stream()
+        .filter(function -> isPermanent(function.name().schema()))
+        .sorted(Comparator.comparing(function -> function.traits().aggregate() != null))
+        .forEach(function -> add(function, RoutineText.of(function, catalog, false)));
+  }
+
+  /** A type, after those that it uses. */
+  private void type(TypeDefinition type, Set<Long> written) {
+    if (!written.add(type.id())) {
+      return;
+    }
+    catalog.types().values().stream()
+        .filter(other -> type.uses(other.id()))
+        .forEach(other -> type(other, written));
+    String defaultSql = isLate(type, type.defaultSql()) ? null : type.defaultSql();
+    add(type, text.of(type.with(type.nullable(), defaultSql, checks(type, type.checks(), false))));
+  }
+
+  private List<CheckDefinition> checks(
+      SchemaMember owner, List<CheckDefinition> all, boolean late) {
+    return all.stream()
+        .filter(check -> (check.notValid() || isLate(owner, check.sql())) == late)
+        .sorted(Comparator.comparing(CheckDefinition::name))
+        .toList();
+  }
+
+  private void table(TableDefinition table) {
+    TableDraft plain = new TableDraft(table);
+    plain.columns.replaceAll(column ->
+        ColumnChanges.identified(
+            isLate(table, column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column,
+            IdentityKind.NONE,
+            0));
+    plain.uniqueKeys.sort(Comparator.comparing(KeyDefinition::name));
+    plain.foreignKeys.clear();
+    plain.checks.clear();
+    plain.checks.addAll(checks(table, table.checks(), false));
+    plain.tiering = null;
+    plain.validTime = null;
+    plain.query = null;
+    plain.lineage = Lineage.NONE;
+    add(table, text.of(plain.definition()));
+    TableStatements statements = new TableStatements(table, catalog);
+    statements.period().forEach(this::add);
+    statements.comments().forEach(this::add);
+    partitions(table)
+        .forEach(partition -> partition.creation().forEach(statement -> add(table, statement)));
+  }
+
+  /** The partitions of a table: those of each level by name, each before its own. */
+  private List<PartitionText> partitions(TableDefinition table) {
+    return table.partitioning() instanceof Partitioning all
+        ? catalog.views().values().stream()
+            .filter(view -> all.ofView(view.id()) != null)
+            .sorted(Comparator.comparingInt(view -> all.path(view.id()).size()))
+            .map(view -> new PartitionText(new PartitionedRelation(table, view), catalog))
+            .toList()
+        : List.of();
+  }
+
+  private void indexesAndViews() {
+    tables.stream().filter(table -> table.continuous() == null).forEach(this::indexes);
+    for (PropertyGraphDefinition graph : permanent(catalog.graphs())) {
+      add(graph, text.of(graph));
+      if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
+        steps.add(
+            DumpStep.warning(
+                "the learned edge probabilities of graph " + graph.name() + " are left out"));
+      }
+    }
+    for (QualifiedName name : DumpOrder.ofViews(catalog)) {
+      TableDefinition table = catalog.table(name);
+      add(
+          requireNonNull(SchemaMember.relation(catalog, name)),
+          table == null
+              ? text.of(requireNonNull(catalog.view(name)))
+              : new TableStatements(table, catalog).materialization(state));
+    }
+    tables.stream().filter(table -> table.continuous() != null).forEach(this::indexes);
+  }
+
+  private void indexes(TableDefinition table) {
+    new TableStatements(table, catalog).indexes().forEach(statement -> add(table, statement));
+  }
+
+  private void rules() {
+    // A function is bound by a second definition, since it may use anything that came after the
+    // first.
+    catalog.functions().stream()
+        .filter(function ->
+            isPermanent(function.name().schema()) && function.traits().aggregate() == null)
+        .filter(function ->
+            function.traits().standardBody()
+                || catalog.dependencies().bindingsOf(function.id()).stream()
+                    .flatMap(each -> each.references().stream())
+                    .anyMatch(each -> each.objectId() > 0 && catalog.type(each.objectId()) == null))
+        .forEach(function -> add(function, RoutineText.of(function, catalog, true)));
+    for (TypeDefinition domain : permanent(catalog.types())) {
+      String alter = "ALTER DOMAIN " + ObjectText.name(domain.name());
+      if (isLate(domain, domain.defaultSql())) {
+        add(domain, alter + " SET DEFAULT " + domain.defaultSql());
+      }
+      checks(domain, domain.checks(), true)
+          .forEach(check -> add(domain, alter + " " + added(check)));
+    }
+    tables.forEach(this::constraints);
+    tables.forEach(table -> new TableStatements(table, catalog).lineage().forEach(this::add));
+    permanent(catalog.sequences()).forEach(this::sequenceState);
+    for (ViewDefinition view : permanent(catalog.views())) {
+      catalog.triggersOf(view.id()).forEach(trigger -> add(view, RoutineText.of(trigger, catalog)));
+    }
+    for (TableDefinition table : tables) {
+      catalog
+          .triggersOf(table.id())
+          .forEach(trigger -> add(table, RoutineText.of(trigger, catalog)));
+      TableStatements statements = new TableStatements(table, catalog);
+      catalog.triggersOf(table.id()).stream()
+          .filter(trigger -> trigger.traits().disabled())
+          .forEach(trigger ->
+              add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
+      statements.tiering().forEach(statement -> add(table, statement));
+      if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
+        steps.add(
+            DumpStep.warning(
+                "the TIERING clause of " + table.name() + " is left out: its column is no time"));
+      }
+    }
+  }
+
+  private static String added(CheckDefinition check) {
+    return "ADD " + DdlText.check(check);
+  }
+
+  private void constraints(TableDefinition table) {
+    TableStatements statements = new TableStatements(table, catalog);
+    for (ColumnDefinition column : table.columns()) {
+      if (column.identity() == IdentityKind.SERIAL) {
+        statements.serial(column).forEach(this::add);
+      } else if (column.identity() != IdentityKind.NONE) {
+        add(statements.identity(column));
+      } else if (isLate(table, column.defaultSql())) {
+        add(
+            table,
+            statements.alter(
+                "ALTER COLUMN "
+                    + Identifiers.text(column.name())
+                    + " SET DEFAULT "
+                    + column.defaultSql()));
+      }
+    }
+    checks(table, table.checks(), true)
+        .forEach(check -> add(table, statements.alter(added(check))));
+    partitions(table)
+        .forEach(partition -> partition.constraints().forEach(statement -> add(table, statement)));
+    table.foreignKeys().stream()
+        .sorted(Comparator.comparing(ForeignKeyDefinition::name))
+        .forEach(key -> add(statements.alter("ADD " + text.foreignKey(table, key))));
+  }
+
+  private void sequenceState(SequenceDefinition sequence) {
+    String name = ObjectText.name(sequence.name());
+    TableDefinition owner = catalog.table(sequence.ownerTableId());
+    if (owner != null
+        && owner.columns().stream().noneMatch(column -> column.sequenceId() == sequence.id())) {
+      // The catalog keeps the owning table alone, so any column says the same.
+      ColumnDefinition column =
+          owner.columns().stream().filter(each -> !each.isHidden()).findFirst().orElseThrow();
+      add(
+          "ALTER SEQUENCE "
+              + name
+              + " OWNED BY "
+              + ObjectText.name(owner.name())
+              + "."
+              + Identifiers.text(column.name()));
+    }
+    SequencePlace place = state.place(sequence);
+    if (place.taken() || place.value() != sequence.start()) {
+      add(
+          "SELECT setval("
+              + ObjectText.literal(name)
+              + ", "
+              + place.value()
+              + ", "
+              + place.taken()
+              + ")");
+    }
+  }
+
+  private void access() {
+    AccessText access = new AccessText(catalog);
+    access.roles().forEach(this::add);
+    catalog.servers().forEach(server -> steps.addAll(new ServerText(server).mappings()));
+    tables.forEach(table -> access.rowSecurity(table).forEach(statement -> add(table, statement)));
+    access.owners().forEach(this::add);
+    access.grants().forEach(this::add);
+    use(Catalog.DEFAULT_SCHEMA);
+  }
+}

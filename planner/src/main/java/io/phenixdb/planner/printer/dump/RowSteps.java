@@ -1,0 +1,80 @@
+package io.phenixdb.planner.printer.dump;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.HistoryTable;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/** The steps of a dump that copy the rows of a table. Stateless. */
+final class RowSteps {
+  private static final String VERSIONS = "dumped_versions";
+
+  private RowSteps() {}
+
+  /** All versions of a table with history, the final buckets of an aggregate, or else its rows. */
+  static List<DumpStep> of(TableDefinition table, DumpState state) {
+    if (table.isForeign()) {
+      return List.of();
+    } else if (table.versioning() != null) {
+      return versions(table);
+    }
+    String name = ObjectText.name(table.name());
+    String columns =
+        names(
+            table.columns().stream()
+                .filter(column -> !column.isHidden() && !column.isGenerated())
+                .toList());
+    if (columns.isEmpty()) {
+      return List.of(
+          DumpStep.warning(
+              "the rows of "
+                  + table.name()
+                  + " are left out: it has no columns but generated ones"));
+    }
+    String rows = "SELECT " + columns + " FROM ONLY " + name;
+    if (table.continuous() instanceof ContinuousAggregate continuous) {
+      String finalBefore = state.finalBefore(table);
+      if (finalBefore == null) {
+        return List.of();
+      }
+      ColumnDefinition bucket = table.columns().get(table.ordinalOf(continuous.bucketColumnId()));
+      rows +=
+          " WHERE %s < CAST(%s AS %s)"
+              .formatted(
+                  Identifiers.text(bucket.name()), ObjectText.literal(finalBefore), bucket.type());
+    }
+    return List.of(copy(name + " (" + columns + ")", rows));
+  }
+
+  /** COPY cannot write the times of versions, so they pass through a temporary table. */
+  private static List<DumpStep> versions(TableDefinition table) {
+    List<ColumnDefinition> columns = HistoryTable.versionColumns(table);
+    StringJoiner definitions = new StringJoiner(", ");
+    StringJoiner items = new StringJoiner(", ");
+    for (int i = 0; i < columns.size(); i++) {
+      definitions.add("c" + i + " " + columns.get(i).type());
+      items.add(Identifiers.text(columns.get(i).name()) + " AS c" + i);
+    }
+    String name = ObjectText.name(table.name());
+    return List.of(
+        DumpStep.of("CREATE TEMPORARY TABLE " + VERSIONS + " (" + definitions + ")"),
+        copy(VERSIONS, "SELECT " + items + " FROM " + name + " FOR SYSTEM_TIME ALL"),
+        DumpStep.of("INSERT HISTORY INTO " + name + " SELECT * FROM " + VERSIONS),
+        DumpStep.of("DROP TABLE " + VERSIONS));
+  }
+
+  private static DumpStep copy(String target, String query) {
+    return new DumpStep("COPY " + target + " FROM STDIN", "COPY (" + query + ") TO STDOUT", null);
+  }
+
+  private static String names(List<ColumnDefinition> columns) {
+    return columns.stream()
+        .map(column -> Identifiers.text(column.name()))
+        .collect(Collectors.joining(", "));
+  }
+}

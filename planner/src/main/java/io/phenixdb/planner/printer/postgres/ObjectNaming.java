@@ -1,0 +1,28 @@
+package io.phenixdb.planner.printer.postgres;
+
+import io.phenixdb.storage.catalog.QualifiedName;
+import java.util.List;
+
+/** How a text names the objects of a database. */
+public interface ObjectNaming {
+  /**
+   * The parts of the name of a table, view or type: with its schema where needed.
+   *
+   * @param name has an empty schema where the stored text has none
+   */
+  List<String> parts(QualifiedName name);
+
+  /** The parts of the name of a function, as above. */
+  List<String> functionParts(QualifiedName name);
+
+  /** A name in SQL: with quotes where PostgreSQL needs them. */
+  String quoted(String name);
+
+  /** A relation as {@code regclass} shows it; the text itself where there is none of the name. */
+  String relation(String text);
+
+  /** Whether an unqualified name is known to be a column of a string type. */
+  default boolean isText(String column) {
+    return false;
+  }
+}

@@ -1,0 +1,78 @@
+package io.phenixdb.planner.rewrite.graph;
+
+import io.phenixdb.planner.logical.operator.ProbabilityCall;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/** Makes the small pieces of syntax that rewriting needs; all at one position of the text. */
+record Names(SqlParserPos position) {
+
+  SqlIdentifier name(String... parts) {
+    return new SqlIdentifier(List.of(parts), position);
+  }
+
+  /** A column of a FROM item. */
+  SqlIdentifier column(String alias, TableDefinition table, int ordinal) {
+    return name(alias, table.columns().get(ordinal).name());
+  }
+
+  SqlNode equal(SqlNode left, SqlNode right) {
+    return SqlStdOperatorTable.EQUALS.createCall(position, left, right);
+  }
+
+  SqlNode and(List<SqlNode> conditions) {
+    SqlNode result = conditions.getFirst();
+    for (SqlNode condition : conditions.subList(1, conditions.size())) {
+      result = SqlStdOperatorTable.AND.createCall(position, result, condition);
+    }
+    return result;
+  }
+
+  SqlNode as(SqlNode node, String alias) {
+    return SqlStdOperatorTable.AS.createCall(position, node, name(alias));
+  }
+
+  SqlNode text(SqlNode node) {
+    return Trees.cast(node, DataType.VARCHAR);
+  }
+
+  SqlNode integer(int value) {
+    return SqlLiteral.createExactNumeric(Integer.toString(value), position);
+  }
+
+  /** How likely an edge of a graph's edge table is to lead on. */
+  SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
+    return new ProbabilityCall(graph, edgeTable)
+        .createCall(position, name(alias, HiddenColumns.ROW_ID));
+  }
+
+  /** A key as one value: the only column's, or {@code (a,b)} as text of several. */
+  SqlNode key(String alias, TableDefinition table, List<Integer> columns) {
+    if (columns.size() == 1) {
+      return column(alias, table, columns.getFirst());
+    }
+    SqlNode result = string("(");
+    for (int i = 0; i < columns.size(); i++) {
+      result = i == 0 ? result : concat(result, string(","));
+      result = concat(result, text(column(alias, table, columns.get(i))));
+    }
+    return concat(result, string(")"));
+  }
+
+  private SqlNode string(String text) {
+    return SqlLiteral.createCharString(text, position);
+  }
+
+  private SqlNode concat(SqlNode left, SqlNode right) {
+    return SqlStdOperatorTable.CONCAT.createCall(position, left, right);
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Expansions before binding: graph patterns, change feeds, routines, continuous aggregates.
+ *
+ * <p>Internal: not part of the public API.
+ */
+@NullMarked
+package io.phenixdb.planner.rewrite;
+
+import org.jspecify.annotations.NullMarked;

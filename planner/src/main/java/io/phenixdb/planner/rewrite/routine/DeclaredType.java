@@ -1,0 +1,83 @@
+package io.phenixdb.planner.rewrite.routine;
+
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+
+/** The type of a variable, a parameter or a result of a routine. Immutable. */
+public sealed interface DeclaredType {
+  /** An array of this type, or this type if it is one. */
+  default DeclaredType asArray() {
+    return switch (this) {
+      case Scalar scalar ->
+          scalar.type().kind() == TypeKind.ARRAY ? this : new Scalar(DataType.array(scalar.type()));
+      case Row row when row.fields().isEmpty() ->
+          throw new DatabaseException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a variable cannot be an array of type record; name a composite type");
+      case Row row -> new Scalar(DataType.array(DataType.of(row.asValue())));
+    };
+  }
+
+  /** The type of one value. */
+  record Scalar(DataType type) implements DeclaredType {}
+
+  /** The type of a row. A record has no fields until a row is assigned to it. */
+  record Row(List<Field> fields) implements DeclaredType {
+    /** The type {@code record}. */
+    public static final Row RECORD = new Row(List.of());
+
+    public Row {
+      fields = List.copyOf(fields);
+    }
+
+    /** The fields of a row value. */
+    public static Row of(RowType type) {
+      return new Row(
+          type.fields().stream().map(field -> new Field(field.name(), field.type())).toList());
+    }
+
+    /** The type of such a row as one value. */
+    public RowType asValue() {
+      return RowType.of(
+          fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList());
+    }
+
+    /** The rows of a table, without its hidden columns. */
+    public static Row of(TableDefinition table) {
+      return new Row(
+          table.columns().stream()
+              .filter(column -> !column.isHidden())
+              .map(column -> new Field(column.name(), column.type()))
+              .toList());
+    }
+
+    /** The rows of a result. An untyped NULL becomes a text. */
+    public static Row of(List<PlannedStatement.ResultColumn> columns) {
+      return new Row(
+          columns.stream()
+              .map(column ->
+                  new Field(
+                      column.label(),
+                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type()))
+              .toList());
+    }
+
+    /** The same as the columns of a result. */
+    public List<PlannedStatement.ResultColumn> columns() {
+      return fields.stream()
+          .map(field ->
+              new PlannedStatement.ResultColumn(
+                  field.name(), field.type(), true, "", "", "", false))
+          .toList();
+    }
+  }
+
+  /** A field of a row. */
+  record Field(String name, DataType type) {}
+}

@@ -1,0 +1,32 @@
+package io.phenixdb.planner.rewrite.routine;
+
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.List;
+
+/**
+ * A planned statement of a routine.
+ *
+ * @param bindings where the value of each parameter comes from; the plan holds as long as these
+ *     variables have the same types
+ */
+public record EmbeddedPlan(PlannedStatement statement, List<Binding> bindings) {
+  public EmbeddedPlan {
+    bindings = List.copyOf(bindings);
+  }
+
+  /**
+   * A variable as a parameter.
+   *
+   * @param field the position of the field that is meant where the variable is a row
+   */
+  public record Binding(List<String> names, DeclaredType type, int field) {
+    /** The type of the value. */
+    public DataType valueType() {
+      return switch (type) {
+        case DeclaredType.Scalar scalar -> scalar.type();
+        case DeclaredType.Row row -> row.fields().get(field).type();
+      };
+    }
+  }
+}

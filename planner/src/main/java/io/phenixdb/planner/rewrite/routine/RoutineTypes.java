@@ -1,0 +1,162 @@
+package io.phenixdb.planner.rewrite.routine;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Collation;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the types that routines declare. Confined to one statement. */
+public final class RoutineTypes {
+  private final PlanningContext context;
+  private final QueryPlanning queries;
+
+  /** Resolves names as a statement does. */
+  public RoutineTypes(PlanningContext context, QueryPlanning queries) {
+    this.context = context;
+    this.queries = queries;
+  }
+
+  /**
+   * The type of a text: a type of SQL, {@code record}, a table or view with or without {@code
+   * %ROWTYPE}, or {@code table.column%TYPE}.
+   *
+   * @throws DatabaseException 42704, 42P01 or 42703 for a name that means nothing
+   */
+  public DeclaredType of(String text) {
+    TypeReference.Collated written = TypeReference.Collated.of(text);
+    if (written.collation().isEmpty()) {
+      return uncollated(text);
+    }
+    DataType type = scalar(written.type());
+    SqlIdentifier name = new SqlIdentifier(written.collation(), SqlParserPos.ZERO);
+    return new DeclaredType.Scalar(
+        Collation.apply(new CatalogNames(context).collation(name, type), type));
+  }
+
+  private DeclaredType uncollated(String text) {
+    TypeReference reference = TypeReference.of(text);
+    DeclaredType type = referenced(reference, text);
+    return reference.array() ? type.asArray() : type;
+  }
+
+  private DeclaredType referenced(TypeReference reference, String text) {
+    List<String> names = reference.names();
+    if (reference.kind() == TypeReference.Kind.TYPE_OF && names.size() > 1) {
+      return new DeclaredType.Scalar(
+          column(requiredRow(names.subList(0, names.size() - 1)), names.getLast()));
+    } else if (reference.kind() == TypeReference.Kind.ROW_OF) {
+      return requiredRow(names);
+    } else if (names.equals(List.of(FunctionDefinition.RECORD))) {
+      return DeclaredType.Row.RECORD;
+    } else if (names.equals(List.of(FunctionDefinition.VOID))) {
+      return new DeclaredType.Scalar(DataType.VARCHAR);
+    }
+    try {
+      DataType type = resolved(text);
+      return type.row() instanceof RowType row
+          ? DeclaredType.Row.of(row)
+          : new DeclaredType.Scalar(type);
+    } catch (RuntimeException noType) {
+      DeclaredType.Row row = names.isEmpty() ? null : row(names);
+      if (row == null) {
+        throw noType;
+      }
+      return row;
+    }
+  }
+
+  /** Whether the text of a type names a domain, or an array of one. */
+  public static boolean isDomain(String written, PlanningContext context) {
+    String text = TypeReference.Collated.of(written).type();
+    TypeReference.Kind kind = TypeReference.of(text).kind();
+    return context.catalog().hasTypes()
+        && kind != TypeReference.Kind.TYPE_OF
+        && kind != TypeReference.Kind.ROW_OF
+        && DomainValue.domainId(StoredSql.type(text).getTypeNameSpec(), context) != 0;
+  }
+
+  private DataType resolved(String text) {
+    return queries.type(StoredSql.type(text));
+  }
+
+  /** The type of a parameter; 0A000 for a record. */
+  public DataType scalar(String text) {
+    DeclaredType type = of(text);
+    if (type instanceof DeclaredType.Scalar scalar) {
+      return scalar.type().withCollation(null);
+    } else if (!type.equals(DeclaredType.Row.RECORD)) {
+      return resolved(text);
+    }
+    throw new DatabaseException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "parameters of type record are not supported; name a composite type");
+  }
+
+  /** What a function returns: one value, or a row of its output parameters or its result type. */
+  public DeclaredType result(FunctionDefinition function) {
+    List<FunctionDefinition.Parameter> outputs = function.outputs();
+    if (outputs.isEmpty()) {
+      return of(requireNonNull(function.result()));
+    }
+    List<DeclaredType.Field> fields = new ArrayList<>();
+    for (FunctionDefinition.Parameter output : outputs) {
+      String name = output.name().isEmpty() ? "column" + (fields.size() + 1) : output.name();
+      fields.add(new DeclaredType.Field(name, scalar(output.type())));
+    }
+    return new DeclaredType.Row(fields);
+  }
+
+  private static DataType column(DeclaredType.Row row, String name) {
+    return row.fields().stream()
+        .filter(field -> field.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new DatabaseException(
+                SqlState.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist"))
+        .type();
+  }
+
+  private DeclaredType.Row requiredRow(List<String> names) {
+    DeclaredType.Row row = row(names);
+    if (row == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", names) + "\" does not exist");
+    }
+    return row;
+  }
+
+  private DeclaredType.@Nullable Row row(List<String> names) {
+    if (context.find(names, context.catalog()::table) instanceof TableDefinition table) {
+      return DeclaredType.Row.of(table);
+    }
+    if (context.find(names, context.catalog()::view) == null) {
+      return null;
+    }
+    SqlParserPos nowhere = SqlParserPos.ZERO;
+    return DeclaredType.Row.of(
+        queries.columns(
+            Selects.of(
+                nowhere,
+                SqlNodeList.of(SqlIdentifier.star(nowhere)),
+                new SqlIdentifier(names, nowhere),
+                null)));
+  }
+}

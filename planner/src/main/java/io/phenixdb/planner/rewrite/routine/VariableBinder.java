@@ -1,0 +1,89 @@
+package io.phenixdb.planner.rewrite.routine;
+
+import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.parser.dml.RowLock;
+import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.parser.routine.CallProcedure;
+import io.phenixdb.parser.statement.ExplainStatement;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.syntax.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/**
+ * Parses a statement of a routine, with a typed parameter in the place of each variable. Used once.
+ */
+public final class VariableBinder {
+  private final Variables variables;
+  private final PlanningContext context;
+  private final List<EmbeddedPlan.Binding> bindings = new ArrayList<>();
+  private boolean wholeRows;
+
+  /** A binder for the variables of a routine. */
+  public VariableBinder(Variables variables, PlanningContext context) {
+    this.variables = variables;
+    this.context = context;
+  }
+
+  /** The tree of a statement. Definitions see no variables, as in PostgreSQL. */
+  public SqlNode parse(String sql) {
+    SqlNode plain = PhenixParser.parseStatement(sql);
+    boolean binds =
+        !(plain instanceof Statement)
+            || plain instanceof CallProcedure
+            || plain instanceof ExplainStatement
+            || plain instanceof WithStatement
+            || plain instanceof MergeStatement
+            || plain instanceof RowLock
+            || (plain instanceof CreateTable create && create.query() != null);
+    if (!binds) {
+      return plain;
+    }
+    ColumnNames columns = new ColumnNames(plain, context, variables.columnsFirst());
+    SqlNode bound =
+        PhenixParser.parseReplacing(
+            sql,
+            leaf ->
+                leaf instanceof SqlIdentifier name && !columns.contains(name) ? value(name) : leaf);
+    return wholeRows ? new RowVariables().in(bound) : bound;
+  }
+
+  /** The variables of the parameters, in order. */
+  public List<EmbeddedPlan.Binding> bindings() {
+    return bindings;
+  }
+
+  private SqlNode value(SqlIdentifier name) {
+    List<String> names = name.isStar() ? name.names.subList(0, name.names.size() - 1) : name.names;
+    SqlParserPos position = name.getParserPosition();
+    return switch (names.isEmpty() ? null : variables.typeOf(names)) {
+      case null -> name;
+      case DeclaredType.Scalar scalar ->
+          name.isStar() ? name : parameter(names, scalar, 0, position);
+      case DeclaredType.Row row -> {
+        wholeRows = true;
+        yield RowVariables.row(
+            row,
+            name.isStar(),
+            IntStream.range(0, row.fields().size())
+                .mapToObj(i -> parameter(names, row, i, position))
+                .toList());
+      }
+    };
+  }
+
+  private SqlNode parameter(
+      List<String> names, DeclaredType type, int field, SqlParserPos position) {
+    EmbeddedPlan.Binding binding = new EmbeddedPlan.Binding(List.copyOf(names), type, field);
+    bindings.add(binding);
+    return Trees.cast(new SqlDynamicParam(bindings.size() - 1, position), binding.valueType());
+  }
+}

@@ -1,0 +1,243 @@
+package io.phenixdb.planner.rewrite.time;
+
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.minus;
+import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.not;
+import static io.phenixdb.planner.syntax.Trees.nullOf;
+import static io.phenixdb.planner.syntax.Trees.number;
+import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.unionAll;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.tiering.TierAge;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
+import io.phenixdb.storage.catalog.StaleTable.Kind;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/**
+ * The queries that read and refresh one continuous aggregate. Confined to one thread.
+ *
+ * <pre>{@code
+ * current = stored rows of the buckets that are not stale UNION ALL fresh
+ * fresh   = the query over the rows of the buckets that are stale
+ * }</pre>
+ *
+ * <p>Where the view is additive, that holds for the buckets whose rows have changed. Those that
+ * have only got more rows are merged from their stored rows and the query over the new rows.
+ */
+public final class AggregateQueries {
+  /** The schema of the {@link Part}s. */
+  public static final String SCHEMA = "$continuous";
+
+  /** What a continuous aggregate consists of. */
+  public enum Part {
+    /** The rows as of the last refresh. */
+    STORED,
+    /** Its {@link StaleTable}. */
+    STALE,
+    /** The rows that a refresh would write now. */
+    FRESH;
+
+    /** Its name in {@link #SCHEMA}. */
+    public String name(TableDefinition view) {
+      return name().toLowerCase(Locale.ROOT) + '_' + view.id();
+    }
+
+    /** Its full name. */
+    public SqlIdentifier identifier(TableDefinition view) {
+      return new SqlIdentifier(List.of(SCHEMA, name(view)), SqlParserPos.ZERO);
+    }
+  }
+
+  private final TableDefinition view;
+  private final ContinuousAggregate continuous;
+  private final AggregateQuery query;
+  private final SqlNode bucket;
+
+  /** The queries of a view in a catalog. */
+  public AggregateQueries(TableDefinition view, Catalog catalog) {
+    this.view = view;
+    this.continuous = Objects.requireNonNull(view.continuous());
+    this.query = AggregateQuery.of(view, catalog);
+    this.bucket = column(query.bucketOrdinal());
+  }
+
+  /** The tables in the FROM of the view's query. */
+  public List<TableDefinition> inputs() {
+    return query.tables();
+  }
+
+  /** The rows that the view's query has now. */
+  public SqlNode current() {
+    List<SqlNode> shown = each(i -> !view.columns().get(i).isHidden(), this::column);
+    return unionAll(
+        List.of(
+            select(shown)
+                .from(part(Part.STORED))
+                .where(not(isStale(bucket, Kind.EVERYTHING)))
+                .build(),
+            select(shown).from(part(Part.FRESH)).build()));
+  }
+
+  /** Those of the stale buckets, with the hidden columns of the view, too. */
+  public SqlNode fresh() {
+    List<AdditiveColumn> columns = continuous.additive();
+    if (columns.isEmpty()) {
+      return query.where(rowIsStale(Kind.EVERYTHING));
+    }
+    IntPredicate kept = i -> columns.get(i).part() != null;
+    List<String> texts =
+        columns.stream().map(AdditiveColumn::part).filter(Objects::nonNull).toList();
+    List<SqlNode> parts = texts.stream().map(StoredSql::expression).toList();
+    List<Integer> keys =
+        columns.stream()
+            .filter(column -> column.merge() == null)
+            .map(column -> texts.indexOf(column.part()))
+            .toList();
+    SqlNode allParts =
+        unionAll(
+            List.of(
+                select(each(kept, this::column))
+                    .from(part(Part.STORED))
+                    .where(isStale(bucket, Kind.ADDED))
+                    .build(),
+                query.where(rowIsStale(Kind.CHANGED), parts, keys),
+                query.where(and(rowIsStale(Kind.ADDED), rowIsNew()), parts, keys)));
+    return select(each(_ -> true, this::merged))
+        .from(as(allParts, "parts", each(kept, i -> "c" + i)))
+        .groupBy(each(i -> columns.get(i).merge() == null, this::merged))
+        .build();
+  }
+
+  private SqlNode merged(int ordinal) {
+    String merge = continuous.additive().get(ordinal).merge();
+    return merge == null ? name("c" + ordinal) : StoredSql.expression(merge);
+  }
+
+  /** The statements of a refresh. */
+  public Command.RefreshContinuous refresh(boolean withData) {
+    List<SqlNode> all = each(_ -> true, this::column);
+    SqlNode staleRows =
+        select(name(HiddenColumns.ROW_ID))
+            .from(part(Part.STORED))
+            .where(isStale(bucket, Kind.EVERYTHING))
+            .build();
+    SqlNode insert =
+        new InsertStatement(
+            SqlParserPos.ZERO,
+            name(view.name()),
+            list(all),
+            select(all).from(part(Part.FRESH)).build(),
+            new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
+    return new Command.RefreshContinuous(
+        view,
+        withData,
+        CanonicalText.of(staleRows),
+        CanonicalText.of(insert),
+        CanonicalText.of(select(lastRowId(), finalBefore()).build()));
+  }
+
+  private SqlNode lastRowId() {
+    return continuous.additive().isEmpty()
+        ? nullOf(DataType.BIGINT)
+        : select(call("max", name(HiddenColumns.ROW_ID)))
+            .from(name(query.timed().table().name()), query.timed().alias())
+            .where(rowIsNew())
+            .build();
+  }
+
+  /** Times without a zone count as UTC, as they do for tiers. */
+  private SqlNode finalBefore() {
+    ContinuousAggregate.Age age = continuous.finalAfter();
+    if (age == null) {
+      return nullOf(DataType.BIGINT);
+    }
+    SqlNode then = minus(inUtc(call("now")), new TierAge(age.months(), age.micros()).interval());
+    DataType type = query.time().type();
+    return query
+        .buckets()
+        .bucketOf(type.kind() == TypeKind.TIMESTAMP_TZ ? inUtc(then) : cast(then, type));
+  }
+
+  private static SqlNode inUtc(SqlNode moment) {
+    return apply(FunctionOperator.AT_TIME_ZONE, moment, text("UTC"));
+  }
+
+  private SqlNode rowIsNew() {
+    SqlNode next = call("coalesce", call("max", name("next_row_id")), number(1));
+    return call(
+        "is_new_row",
+        name(query.timed().alias(), HiddenColumns.ROW_ID),
+        select(next).from(part(Part.STALE)).build());
+  }
+
+  /** A condition on the time itself lets the scan skip blocks; of even buckets it is exact. */
+  private SqlNode rowIsStale(Kind kind) {
+    Buckets buckets = query.buckets();
+    DataType type = query.time().type();
+    SqlNode time = name(query.timed().alias(), query.time().name());
+    if (buckets.areEven(type)) {
+      return within(time, kind, 0, buckets.length(type) - 1);
+    }
+    SqlNode exact = isStale(buckets.bucketOf(time), kind);
+    return kind == Kind.ADDED
+        ? exact
+        : and(within(time, kind, buckets.margin(), buckets.length(type)), exact);
+  }
+
+  private SqlNode isStale(SqlNode start, Kind kind) {
+    return within(start, kind, 0, 0);
+  }
+
+  private SqlNode within(SqlNode time, Kind kind, long earlier, long later) {
+    SqlNode spans =
+        call(
+            "stale_spans",
+            call("array_agg", name("kind")),
+            call("array_agg", query.bucketOf(name("earliest"))),
+            call("array_agg", query.bucketOf(name("latest"))),
+            call("max", name("final_before")),
+            number(kind.ordinal()),
+            number(earlier),
+            number(later));
+    return call("within_spans", time, select(spans).from(part(Part.STALE)).build());
+  }
+
+  /** Something for each of some columns of the view. */
+  private <T> List<T> each(IntPredicate wanted, IntFunction<T> ofOrdinal) {
+    return IntStream.range(0, view.columns().size()).filter(wanted).mapToObj(ofOrdinal).toList();
+  }
+
+  private SqlNode part(Part part) {
+    return part.identifier(view);
+  }
+
+  private SqlNode column(int ordinal) {
+    return name(view.columns().get(ordinal).name());
+  }
+}

@@ -1,0 +1,210 @@
+package io.phenixdb.planner.statement.ddl.access;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.access.GrantStatement;
+import io.phenixdb.parser.access.GrantTarget;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.SecuredObjects;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RoleDefinition.Membership;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+
+/**
+ * Plans GRANT and REVOKE. Granting a privilege needs ownership of the object or the grant option;
+ * granting a role needs the admin option, CREATEROLE or a superuser.
+ */
+public final class GrantPlanner {
+  private final DdlScope scope;
+  private final Catalog catalog;
+  private final AccessControl access;
+  private final String user;
+  private final List<CatalogChange> changes = new ArrayList<>();
+
+  /** The grants as the changes so far leave them. */
+  private AccessControl remaining;
+
+  /** Plans with the catalog and the names of a statement. */
+  public GrantPlanner(DdlScope scope) {
+    this.scope = scope;
+    this.catalog = scope.catalog();
+    this.access = catalog.access();
+    this.remaining = access;
+    this.user = scope.context().user();
+  }
+
+  /** Plans GRANT and REVOKE. */
+  public Command plan(GrantStatement statement) {
+    GrantStatement.Clauses clauses = statement.clauses();
+    GrantTarget target = clauses.target();
+    if (target == null) {
+      roles(clauses);
+    } else {
+      for (SqlNode object : clauses.objects()) {
+        new SecuredNames(scope)
+            .resolve(target, (SqlIdentifier) object)
+            .forEach(secured ->
+                privileges(clauses, target, secured, new SecuredObjects(catalog).label(secured)));
+      }
+    }
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  private void privileges(
+      GrantStatement.Clauses clauses, GrantTarget target, SecuredObject object, String name) {
+    Set<Privilege> privileges =
+        privileges(clauses, target == GrantTarget.ALL_TABLES ? Kind.TABLE : object.kind());
+    privileges.retainAll(object.kind().privileges()); // the views among ALL TABLES have fewer
+    for (Privilege privilege : privileges) {
+      if (!access.mayGrant(user, privilege, object)) {
+        new AccessCheck(scope.context())
+            .requireOwner(object, name + " or grant " + privilege + " on it");
+      }
+      for (SqlNode node : clauses.roles()) {
+        String grantee = CatalogNames.last((SqlIdentifier) node);
+        if (!grantee.equals(AccessControl.PUBLIC)) {
+          role(node);
+        } else if (object.kind() == Kind.FUNCTION) {
+          // PUBLIC may call a function until that is revoked, so the function itself keeps this
+          // privilege.
+          FunctionDefinition function = requireNonNull(catalog.function(object.id()));
+          changes.add(
+              new CatalogChange.PutFunction(
+                  function.with(
+                      function.strict(), function.traits().restricted(clauses.revoke()))));
+          continue;
+        }
+        PrivilegeGrant grant =
+            new PrivilegeGrant(grantee, privilege, object, clauses.option(), user);
+        if (clauses.revoke()) {
+          revoke(grant, clauses.cascade(), node);
+        } else {
+          changes.add(new CatalogChange.GrantPrivilege(grant));
+        }
+      }
+    }
+  }
+
+  /** Revokes what was granted to some roles, and what they have granted. */
+  List<CatalogChange> revokeAll(List<String> roles, SqlNode place) {
+    for (PrivilegeGrant grant : access.grants()) {
+      if (roles.contains(grant.grantee()) || roles.contains(grant.grantor())) {
+        revoke(
+            new PrivilegeGrant(
+                grant.grantee(), grant.privilege(), grant.object(), false, grant.grantor()),
+            true,
+            place);
+      }
+    }
+    return changes;
+  }
+
+  /** Takes a grant away; those that its grantee could make by it go with CASCADE only. */
+  private void revoke(PrivilegeGrant grant, boolean cascade, SqlNode place) {
+    changes.add(new CatalogChange.RevokePrivilege(grant));
+    remaining = remaining.withoutGrant(grant);
+    for (PrivilegeGrant other : remaining.on(grant.object()).grants()) {
+      boolean depends =
+          other.grantor().equals(grant.grantee())
+              && other.privilege() == grant.privilege()
+              && remaining.on(grant.object()).grants().contains(other)
+              && !remaining.mayGrant(other.grantor(), other.privilege(), other.object());
+      if (depends && !cascade) {
+        throw StatementErrors.at(
+            place,
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            grant.grantee() + " has granted " + grant.privilege() + " to " + other.grantee(),
+            "write CASCADE to revoke that too");
+      } else if (depends) {
+        PrivilegeGrant whole =
+            new PrivilegeGrant(
+                other.grantee(), other.privilege(), other.object(), false, other.grantor());
+        revoke(whole, true, place);
+      }
+    }
+  }
+
+  private static Set<Privilege> privileges(GrantStatement.Clauses clauses, Kind kind) {
+    Set<Privilege> found = EnumSet.noneOf(Privilege.class);
+    for (SqlNode node : clauses.items()) {
+      String word = CatalogNames.last((SqlIdentifier) node).toUpperCase(Locale.ROOT);
+      if (word.equals("ALL")) {
+        found.addAll(kind.privileges());
+        continue;
+      }
+      Privilege privilege =
+          kind.privileges().stream().filter(p -> p.name().equals(word)).findAny().orElse(null);
+      if (privilege == null) {
+        throw StatementErrors.at(
+            node,
+            SqlState.SYNTAX_ERROR,
+            word + " is no privilege on a " + kind.words(),
+            "its privileges are " + kind.privileges());
+      }
+      found.add(privilege);
+    }
+    return found;
+  }
+
+  private void roles(GrantStatement.Clauses clauses) {
+    Map<String, RoleDefinition> changed = new LinkedHashMap<>();
+    for (SqlNode item : clauses.items()) {
+      RoleDefinition granted = role(item);
+      requireAdmin(granted);
+      for (SqlNode node : clauses.roles()) {
+        RoleDefinition member = changed.getOrDefault(role(node).name(), role(node));
+        List<Membership> memberships = new ArrayList<>(member.memberOf());
+        boolean wasMember = memberships.removeIf(m -> m.role().equals(granted.name()));
+        if (!clauses.revoke()) {
+          memberships.add(new Membership(granted.name(), clauses.option()));
+        } else if (wasMember && clauses.option()) {
+          memberships.add(new Membership(granted.name(), false));
+        }
+        changed.put(member.name(), member.withMemberships(memberships));
+      }
+    }
+    changed.values().forEach(role -> changes.add(new CatalogChange.PutRole(role)));
+  }
+
+  private void requireAdmin(RoleDefinition granted) {
+    RoleDefinition own = access.role(user);
+    boolean admin =
+        own != null
+            && (own.createRole() && !granted.superuser()
+                || own.memberOf().contains(new Membership(granted.name(), true)));
+    if (!admin) {
+      new AccessCheck(scope.context()).requireSuperuser("grant role " + granted.name());
+    }
+  }
+
+  private RoleDefinition role(SqlNode name) {
+    String text = CatalogNames.last((SqlIdentifier) name);
+    RoleDefinition role = access.role(text);
+    if (role == null) {
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_OBJECT, "role \"" + text + "\" does not exist");
+    }
+    return role;
+  }
+}

@@ -1,0 +1,176 @@
+package io.phenixdb.planner.statement.ddl.access;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.access.AlterOwner;
+import io.phenixdb.parser.access.OwnedStatement;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.statement.ddl.alter.DropSet;
+import io.phenixdb.planner.statement.ddl.schema.Partitions;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.SecuredObjects;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+
+/**
+ * Plans ALTER ... OWNER TO, REASSIGN OWNED and DROP OWNED. The owner may give an object to a role
+ * that the owner is a member of; a superuser to any.
+ */
+public final class OwnerPlanner {
+  private final DdlScope scope;
+  private final Catalog catalog;
+  private final AccessControl access;
+  private final List<CatalogChange> changes = new ArrayList<>();
+
+  /** Plans with the catalog and the names of a statement. */
+  public OwnerPlanner(DdlScope scope) {
+    this.scope = scope;
+    this.catalog = scope.catalog();
+    this.access = catalog.access();
+  }
+
+  /** Plans ALTER ... OWNER TO. */
+  public Command plan(AlterOwner statement) {
+    String role = CatalogNames.last(statement.role());
+    SecuredObject object =
+        new SecuredNames(scope).resolve(statement.kind(), statement.name()).getFirst();
+    // A dump names the owner of what belongs to no role; where it is loaded the loader owns it.
+    boolean founder = role.equals(AccessCheck.FOUNDER) && access.role(role) == null;
+    if (founder && access.owner(object).equals(AccessControl.NO_USER)) {
+      return DdlScope.changed(statement.title(), changes);
+    }
+    // Earlier releases accepted any role for a type or a server.
+    if (founder
+        || (access.isOpen() && (object.kind() == Kind.TYPE || object.kind() == Kind.SERVER))) {
+      return DdlScope.skipped(
+          statement.title(), role + " is no role here and the owner stays as it is");
+    }
+    String owner = ownRole(statement.role());
+    new AccessCheck(scope.context()).requireOwner(object);
+    give(object, owner);
+    catalog
+        .sequencesOf(object.id())
+        .forEach(each -> give(SecuredObject.of(Kind.SEQUENCE, each.id()), owner));
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  /** Plans REASSIGN OWNED and DROP OWNED. */
+  public Command plan(OwnedStatement statement) {
+    List<String> roles = statement.roles().stream().map(this::ownRole).toList();
+    List<SecuredObject> objects =
+        access.owners().stream()
+            .filter(each -> roles.contains(each.owner()))
+            .map(ObjectOwner::object)
+            .toList();
+    if (statement.newOwner() != null) {
+      String owner = ownRole(statement.newOwner());
+      objects.forEach(object -> give(object, owner));
+      return DdlScope.changed(statement.title(), changes);
+    }
+    return scope.inStages(
+        statement.title(),
+        List.of(
+            _ -> drop(objects, statement), now -> new OwnerPlanner(now).revoke(roles, statement)));
+  }
+
+  /** A role that the user is a member of. */
+  private String ownRole(SqlNode name) {
+    String written = CatalogNames.last((SqlIdentifier) name);
+    String user = scope.context().user();
+    String role = written.equals("current_user") && access.role(written) == null ? user : written;
+    if (access.role(role) == null) {
+      throw StatementErrors.at(
+          name, SqlState.UNDEFINED_OBJECT, "role \"" + written + "\" does not exist");
+    }
+    if (!access.withMemberships(user).contains(role)) {
+      new AccessCheck(scope.context())
+          .requireSuperuser("act for role " + role + ", being no member of it");
+    }
+    return role;
+  }
+
+  /** The new owner also becomes the grantor of what the old one has granted. */
+  private void give(SecuredObject object, String owner) {
+    changes.add(new CatalogChange.SetOwner(new ObjectOwner(object, owner)));
+    for (PrivilegeGrant grant : access.on(object).grants()) {
+      if (grant.grantor().equals(access.owner(object))) {
+        changes.add(
+            new CatalogChange.RevokePrivilege(
+                new PrivilegeGrant(
+                    grant.grantee(), grant.privilege(), object, false, grant.grantor())));
+        changes.add(
+            new CatalogChange.GrantPrivilege(
+                new PrivilegeGrant(
+                    grant.grantee(), grant.privilege(), object, grant.grantable(), owner)));
+      }
+    }
+  }
+
+  private Command drop(List<SecuredObject> objects, OwnedStatement statement) {
+    DropSet drops = new DropSet(scope, statement.cascade());
+    for (SecuredObject object : objects) {
+      long id = object.id();
+      QualifiedName name = new SecuredObjects(catalog).name(object);
+      if (object.equals(AccessControl.DEFAULT_USAGE.object())) {
+        continue;
+      }
+      if (statement.cascade()
+          && !name.schema().equals(Catalog.DEFAULT_SCHEMA)
+          && objects.contains(SecuredObject.schema(name.schema()))) {
+        drops.addSchema(name.schema());
+        continue;
+      }
+      switch (object.kind()) {
+        case TABLE, VIEW, GRAPH, FUNCTION, TYPE ->
+            drops.add(requireNonNull(SchemaMember.of(catalog, id)));
+        case SEQUENCE -> {
+          if (catalog.sequence(id) instanceof SequenceDefinition own && own.ownerTableId() == 0) {
+            drops.add(own);
+          }
+        }
+        case COLLATION -> drops.add(requireNonNull(catalog.collations().get(name)));
+        case SERVER -> changes.add(new CatalogChange.DropServer(id));
+        case SCHEMA -> changes.add(new CatalogChange.DropSchema(object.schema()));
+      }
+    }
+    if (drops.afterColumns(statement, now -> new OwnerPlanner(now).plan(statement))
+        instanceof Command staged) {
+      return staged;
+    }
+    changes.addAll(0, drops.changes(statement));
+    return Partitions.dropping(
+        statement, new Command.ChangeCatalog(statement.title(), changes, null), scope);
+  }
+
+  /** Removes roles from grants and policies. A policy without a role is dropped. */
+  private Command revoke(List<String> roles, OwnedStatement statement) {
+    changes.addAll(new GrantPlanner(scope).revokeAll(roles, statement));
+    for (RowPolicy policy : catalog.rowPolicies().policies()) {
+      List<String> rest = policy.roles().stream().filter(role -> !roles.contains(role)).toList();
+      if (!rest.equals(policy.roles())) {
+        changes.add(
+            rest.isEmpty()
+                ? new CatalogChange.DropPolicy(policy.tableId(), policy.name())
+                : new CatalogChange.PutPolicy(policy.withRoles(rest)));
+      }
+    }
+    return DdlScope.changed(statement.title(), changes);
+  }
+}

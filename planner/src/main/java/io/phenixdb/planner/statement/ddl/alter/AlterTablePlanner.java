@@ -1,0 +1,487 @@
+package io.phenixdb.planner.statement.ddl.alter;
+
+import io.phenixdb.parser.ddl.SchemaObject;
+import io.phenixdb.parser.ddl.SetLineage;
+import io.phenixdb.parser.ddl.TableConstraint;
+import io.phenixdb.parser.ddl.TieringClause;
+import io.phenixdb.parser.ddl.alter.AddColumn;
+import io.phenixdb.parser.ddl.alter.AddConstraint;
+import io.phenixdb.parser.ddl.alter.AddPeriod;
+import io.phenixdb.parser.ddl.alter.AddTierPolicy;
+import io.phenixdb.parser.ddl.alter.AlterIdentity;
+import io.phenixdb.parser.ddl.alter.AlterTable;
+import io.phenixdb.parser.ddl.alter.AlterVersioning;
+import io.phenixdb.parser.ddl.alter.DropColumn;
+import io.phenixdb.parser.ddl.alter.DropConstraint;
+import io.phenixdb.parser.ddl.alter.DropTierPolicy;
+import io.phenixdb.parser.ddl.alter.NamedAction;
+import io.phenixdb.parser.ddl.alter.RenameColumn;
+import io.phenixdb.parser.ddl.alter.RenameConstraint;
+import io.phenixdb.parser.ddl.alter.RenameTable;
+import io.phenixdb.parser.ddl.alter.SetColumnDefault;
+import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
+import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.ddl.alter.SetDistribution;
+import io.phenixdb.parser.ddl.alter.SetRowSecurity;
+import io.phenixdb.parser.ddl.alter.SetTier;
+import io.phenixdb.parser.ddl.alter.SetTiering;
+import io.phenixdb.parser.ddl.alter.SetViewOptions;
+import io.phenixdb.parser.foreign.SetForeignOptions;
+import io.phenixdb.parser.tier.TieredTable;
+import io.phenixdb.parser.time.PeriodDefinition;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.rewrite.time.AggregateQueries;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
+import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
+import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
+import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.statement.ddl.table.DistributionPlanner;
+import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
+import io.phenixdb.planner.statement.ddl.table.LineagePlanner;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.statement.ddl.table.TieringPlanner;
+import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.RowSecurity;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans ALTER TABLE. Actions take effect in their order; all changes are made together.
+ *
+ * <p>Storage validates keys and NOT NULL. Any other new condition on existing rows is verified by
+ * an UPDATE of the rows that it concerns, which runs after the change in the same transaction and
+ * raises what any update would.
+ */
+public final class AlterTablePlanner {
+  private final DdlScope scope;
+
+  /** Plans with the catalog and the names of a statement. */
+  public AlterTablePlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** Plans ALTER TABLE. */
+  public Command plan(AlterTable statement) {
+    TableDefinition table = scope.names().findTable(statement.table());
+    if (statement.object() == SchemaObject.FOREIGN_TABLE
+        && (table != null || !statement.ifExists())) {
+      var _ = scope.names().foreignTable(statement.table());
+    }
+    ViewDefinition view =
+        table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
+    if (view != null) {
+      return ofView(statement, view);
+    }
+    if (table == null && ofOtherRelation(statement) instanceof Command other) {
+      return other;
+    }
+    if (table == null && statement.ifExists()) {
+      return DdlScope.skipped(
+          statement.title(),
+          "table \"" + CatalogNames.text(statement.table()) + "\" does not exist");
+    }
+    TableDefinition found = scope.names().table(statement.table());
+    if (statement.actions().size() == 1
+        && statement.actions().getFirst() instanceof NamedAction move
+        && move.action() == NamedAction.Kind.SET_SCHEMA
+        && scope
+            .context()
+            .schemaNamed(CatalogNames.last(move.name()))
+            .equals(found.name().schema())) {
+      return DdlScope.changed(statement.title(), List.of());
+    }
+    for (SqlNode action : statement.actions()) {
+      if (action instanceof SetTier setTier) {
+        if (statement.actions().size() > 1) {
+          throw StatementErrors.unsupported(
+              action, "SET TIER must be the only action", "write a statement of its own");
+        }
+        CatalogNames.requireLocal(found, action, "have tiers");
+        return setTier(found, setTier, statement.table() instanceof OnlyName);
+      }
+    }
+    if (found.lineage() != null
+        || (found.query() == null
+            && statement.actions().stream().anyMatch(SetLineage.class::isInstance))
+        || !new Inheritance(scope.catalog()).children(found).isEmpty()) {
+      return statement.actions().size() > 1
+          ? oneByOne(statement)
+          : new InheritedAlteration(
+                  scope,
+                  found,
+                  statement.actions().getFirst(),
+                  statement.table() instanceof OnlyName)
+              .plan();
+    }
+    if (statement.actions().size() > 1
+        && statement.actions().stream().noneMatch(AlterTablePlanner::needsOthers)
+        && !statement.actions().stream().allMatch(AddColumn.class::isInstance)) {
+      return oneByOne(statement);
+    }
+    if (found.query() == null
+        || !statement.actions().stream()
+            .allMatch(action ->
+                action instanceof SetRowSecurity
+                    || (RenamePlanner.renames(action) && found.continuous() == null))) {
+      var unused = scope.names().filledByUsers(statement.table());
+    }
+    return alone(found, statement);
+  }
+
+  /** An action on one table, whatever it inherits and whatever inherits it. */
+  Command alone(TableDefinition table, SqlNode action) {
+    return alone(
+        table,
+        new AlterTable(
+            action.getParserPosition(), Trees.name(table.name()), false, SqlNodeList.of(action)));
+  }
+
+  private Command alone(TableDefinition table, AlterTable statement) {
+    if (statement.actions().getFirst() instanceof DropColumn drop && drop.cascade()) {
+      for (ColumnDefinition generated : table.visibleColumns()) {
+        if (SystemVersioning.words(table, generated) == null
+            && scope
+                .definitions()
+                .reads(table.id(), generated.generationSql(), CatalogNames.last(drop.column()))) {
+          return scope.inStages(
+              statement.title(),
+              List.of(
+                  DropSet.columnDrop(table.id(), generated.name()),
+                  now ->
+                      new AlterTablePlanner(now)
+                          .alone(
+                              Objects.requireNonNull(now.catalog().table(table.id())), statement)));
+        }
+      }
+    }
+    Alteration alteration = new Alteration(scope, table);
+    for (SqlNode action : statement.actions()) {
+      apply(alteration, action);
+    }
+    alteration.onlyRenames =
+        statement.actions().stream()
+            .allMatch(action -> action instanceof RenameColumn || RenamePlanner.renames(action));
+    if (!alteration.onlyRenames) {
+      new GenerationPlanner(scope).check(statement, alteration.draft.definition());
+    }
+    return alteration.command(statement.title());
+  }
+
+  /** Whether an action may be valid only together with the others of its statement. */
+  private static boolean needsOthers(SqlNode action) {
+    return action instanceof AddPeriod
+        || action instanceof AlterVersioning
+        || action instanceof SetTiering
+        || RenamePlanner.renames(action);
+  }
+
+  /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
+  private Command oneByOne(AlterTable statement) {
+    return scope.inStages(
+        statement.title(),
+        statement.actions().stream()
+            .sorted(Comparator.comparing(action -> !(action instanceof DropConstraint)))
+            .map(action -> stage(statement.table(), action))
+            .toList());
+  }
+
+  /** One action on a table as a stage of a definition. */
+  public static Function<DdlScope, Command> stage(SqlIdentifier table, SqlNode action) {
+    return now ->
+        new AlterTablePlanner(now)
+            .plan(new AlterTable(action.getParserPosition(), table, false, SqlNodeList.of(action)));
+  }
+
+  /** The renaming of a sequence or an index; null for anything else. */
+  private @Nullable Command ofOtherRelation(AlterTable statement) {
+    SqlNode action = statement.actions().getFirst();
+    if (statement.actions().size() > 1 || !RenamePlanner.renames(action)) {
+      return null;
+    }
+    if (scope.names().find(statement.table(), scope.catalog()::sequence)
+        instanceof SequenceDefinition sequence) {
+      return new RenamePlanner(scope).sequence(statement, sequence, action);
+    }
+    IndexRenewal indexes = new IndexRenewal(scope);
+    if (!(indexes.tableOf(statement.table()) instanceof TableDefinition table)
+        || !(action instanceof RenameTable rename)) {
+      return null;
+    }
+    String old = CatalogNames.last(statement.table());
+    QualifiedName name =
+        new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName()));
+    Alteration alteration = new Alteration(scope, table);
+    if (table.keys().stream().anyMatch(key -> key.name().equals(old))) {
+      new ConstraintAlterations(scope, alteration)
+          .rename(
+              new RenameConstraint(
+                  rename.getParserPosition(), statement.table(), rename.newName()));
+    } else {
+      indexes.rename(alteration, index -> index.name().equals(old) ? name : index);
+    }
+    return alteration.command(statement.title());
+  }
+
+  private void apply(Alteration alteration, NamedAction action) {
+    switch (action.action()) {
+      case SET_SCHEMA -> new RenamePlanner(scope).table(alteration, action);
+      case DROP_EXPRESSION, DROP_EXPRESSION_IF_EXISTS -> dropExpression(alteration, action);
+      case VALIDATE -> new ConstraintStates(alteration, action).validate();
+      case NOT_DEFERRABLE -> new ConstraintStates(alteration, action).time(false, false);
+      case DEFERRABLE -> new ConstraintStates(alteration, action).time(true, false);
+      case DEFERRED -> new ConstraintStates(alteration, action).time(true, true);
+      case ENABLE_TRIGGER, DISABLE_TRIGGER ->
+          new TriggerStates(scope, alteration, action).plan(alteration.table.id());
+    }
+  }
+
+  private static void dropExpression(Alteration alteration, NamedAction action) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), action.name());
+    ColumnDefinition column = draft.columns.get(ordinal);
+    HistoryPlanner.requireFree(draft, action.name(), column);
+    if (!column.isGenerated() && action.action() == NamedAction.Kind.DROP_EXPRESSION) {
+      throw StatementErrors.at(
+          action,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "column \"" + column.name() + "\" is not generated");
+    }
+    draft.columns.set(ordinal, ColumnChanges.generated(column, null));
+  }
+
+  private Command ofView(AlterTable statement, ViewDefinition view) {
+    if (statement.actions().size() == 1 && RenamePlanner.renames(statement.actions().getFirst())) {
+      return new RenamePlanner(scope).view(statement, view, statement.actions().getFirst());
+    }
+    if (PartitionedRelation.partition(statement.table(), scope)
+        instanceof PartitionedRelation partition) {
+      return statement.actions().size() > 1
+          ? oneByOne(statement)
+          : new AlterPartitionPlanner(scope, partition, statement).plan();
+    }
+    if (statement.actions().size() > 1) {
+      return oneByOne(statement);
+    }
+    return switch (statement.actions().getFirst()) {
+      case SetViewOptions options -> ViewOptions.alter(statement, view, options);
+      case RenameColumn rename -> new RenamePlanner(scope).column(statement, view, rename);
+      default ->
+          throw StatementErrors.at(
+              statement.table(),
+              SqlState.WRONG_OBJECT_TYPE,
+              view.name() + " is a view: only its names and its options can be altered");
+    };
+  }
+
+  private void apply(Alteration alteration, SqlNode action) {
+    switch (action) {
+      case AddColumn add -> addColumn(alteration, add);
+      case DropColumn drop -> new DropColumnPlanner(scope).drop(alteration, drop);
+      case RenameColumn rename -> new RenamePlanner(scope).column(alteration, rename);
+      case RenameTable rename -> new RenamePlanner(scope).table(alteration, rename);
+      case RenameConstraint rename -> new ConstraintAlterations(scope, alteration).rename(rename);
+      case NamedAction named -> apply(alteration, named);
+      case AddConstraint add -> new ConstraintAlterations(scope, alteration).add(add.constraint());
+      case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
+      case SetColumnDefault set -> setDefault(alteration, set);
+      case SetColumnNotNull set -> setNotNull(alteration, set);
+      case SetForeignOptions set -> ForeignAlterations.setOptions(alteration, set);
+      case SetColumnType set when alteration.table.isForeign() ->
+          ForeignAlterations.setType(scope, alteration, set);
+      case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
+      case SetLineage set -> new LineagePlanner(scope, alteration.draft).alter(set);
+      case SetTiering set -> setTiering(alteration.draft, set);
+      case SetDistribution set ->
+          alteration.after.add(
+              DistributionPlanner.ofExisting(alteration.draft.definition(), set.clause()));
+      case AddPeriod add -> addPeriod(alteration, add.period());
+      case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
+      case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);
+      case SetRowSecurity set -> setRowSecurity(alteration, set);
+      case AddTierPolicy add -> new TierPolicyPlanner(scope).add(alteration, add);
+      case DropTierPolicy drop -> new TierPolicyPlanner(scope).drop(alteration, drop);
+      default ->
+          throw StatementErrors.unsupported(
+              action, "this action of ALTER TABLE is not supported", null);
+    }
+  }
+
+  private void addColumn(Alteration alteration, AddColumn add) {
+    TableDraft draft = alteration.draft;
+    if (add.ifNotExists()
+        && CatalogNames.findColumn(draft.definition(), add.column().name()) >= 0) {
+      alteration.notice("column \"" + CatalogNames.last(add.column().name()) + "\" exists");
+      return;
+    }
+    if (add.column().rowTime() != null) {
+      throw StatementErrors.unsupported(
+          add,
+          "columns for the times of rows are declared by CREATE TABLE alone",
+          "write ADD SYSTEM VERSIONING, which has hidden ones: row_start and row_end");
+    }
+
+    // Ids of added columns lie above those of CREATE TABLE and are never given twice.
+    int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
+    new ColumnPlanner(scope).append(draft, add.column(), columnId, alteration.before);
+    ColumnDefinition column = draft.columns.getLast();
+    ConstraintPlanner constraints = new ConstraintPlanner(scope);
+    List<TableConstraint> added = add.column().constraints();
+    constraints.addKeys(draft, added);
+    constraints.addConditions(draft, added, column.name());
+    boolean checked =
+        added.stream().anyMatch(c -> c.constraintKind() == TableConstraint.Kind.CHECK);
+    String name = Identifiers.text(column.name());
+    TypeDefinition domain = scope.catalog().type(column.domainId());
+    boolean constant =
+        ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
+    boolean restricted = !added.isEmpty() || domain != null || column.type().row() != null;
+    if (constant && !restricted) {
+      alteration.fillAll(add, column, "CAST(" + column.defaultSql() + " AS " + column.type() + ")");
+    } else if (column.identity() != IdentityKind.NONE
+        || column.isGenerated()
+        || column.defaultSql() != null
+        || domain != null) {
+      alteration.fill(add, name, "DEFAULT", null);
+    } else if (checked) {
+      alteration.fill(add, name, name, null);
+    }
+  }
+
+  private void setTiering(TableDraft draft, SetTiering set) {
+    TieringClause clause = set.clause();
+    draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause);
+    ContinuousAggregatePlanner.requireRetentionByTime(set, draft.definition(), scope.catalog());
+  }
+
+  private static void addPeriod(Alteration alteration, PeriodDefinition period) {
+    ValidTimePlanner.add(alteration.draft, period);
+    alteration.touch(
+        period, List.of(CatalogNames.column(alteration.draft.definition(), period.start())), null);
+  }
+
+  private void setNotNull(Alteration alteration, SetColumnNotNull set) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    ColumnDefinition column = draft.columns.get(ordinal);
+    if (!set.notNull()) {
+      boolean inKey = draft.primaryKey != null && draft.primaryKey.columns().contains(ordinal);
+      inKey |=
+          scope.catalog().indexesOf(draft.id).stream()
+              .anyMatch(index -> index.isPrimaryKey() && index.columns().contains(ordinal));
+      if (inKey || column.identity().isDeclared()) {
+        throw StatementErrors.at(
+            set.column(),
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "column \"" + column.name() + "\" is part of the primary key or an identity");
+      }
+    }
+    draft.columns.set(ordinal, ColumnChanges.nullable(column, !set.notNull()));
+  }
+
+  private void setDefault(Alteration alteration, SetColumnDefault set) {
+    TableDraft draft = alteration.draft;
+    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    ColumnDefinition column = draft.columns.get(ordinal);
+    if (column.identity().isDeclared() || column.isGenerated()) {
+      throw StatementErrors.at(
+          set.column(),
+          SqlState.SYNTAX_ERROR,
+          "column \"" + column.name() + "\" is an identity or generated: it cannot have a default");
+    }
+    String text = new ColumnPlanner(scope).defaultText(set.value(), column.type());
+
+    SequenceDefinition sequence =
+        new IdentityPlanner(scope).ownSequence(alteration, column, set.value());
+    draft.columns.set(
+        ordinal,
+        sequence == null
+            ? ColumnChanges.identified(ColumnChanges.defaulted(column, text), IdentityKind.NONE, 0)
+            : ColumnChanges.identified(
+                ColumnChanges.defaulted(column, null), IdentityKind.SERIAL, sequence.id()));
+  }
+
+  private void setRowSecurity(Alteration alteration, SetRowSecurity set) {
+    RowSecurity known = scope.catalog().rowPolicies().security(alteration.table.id());
+    for (CatalogChange change : alteration.after) {
+      known = change instanceof CatalogChange.SetRowSecurity other ? other.security() : known;
+    }
+    alteration.after.add(
+        new CatalogChange.SetRowSecurity(
+            new RowSecurity(
+                alteration.table.id(),
+                set.force() ? known.enabled() : set.on(),
+                set.force() ? set.on() : known.forced())));
+  }
+
+  private Command setTier(TableDefinition table, SetTier node, boolean only) {
+    TierPlace target = TieringPlanner.place(node.tier(), scope.catalog());
+    List<TableDefinition> tables =
+        only ? List.of(table) : new Inheritance(scope.catalog()).family(table);
+    return new Command.SetTier(
+        table,
+        target,
+        tables.stream().map(each -> rowsToMove(each, table.name().name(), node, target)).toList());
+  }
+
+  private Command.SetTier.Rows rowsToMove(
+      TableDefinition table, String name, SetTier node, TierPlace target) {
+    SqlParserPos position = node.getParserPosition();
+    SqlIdentifier full =
+        table.continuous() == null
+            ? new SqlIdentifier(List.of(table.name().schema(), table.name().name()), position)
+            : AggregateQueries.Part.STORED.identifier(table);
+    SqlNodeList tiers = new SqlNodeList(position);
+    for (Tier other : Tier.values()) {
+      // Rows of COLD may lie in a tier of one's own.
+      if (other != target.tier() || (other == Tier.COLD && !scope.catalog().tiers().isEmpty())) {
+        tiers.add(new SqlIdentifier(other.name(), position));
+      }
+    }
+    TieredTable others = new TieredTable(position, OnlyName.of(full), tiers);
+    SqlIdentifier alias = new SqlIdentifier(name, position);
+    SqlNode rowId =
+        SqlStdOperatorTable.AS.createCall(
+            position,
+            new SqlIdentifier(List.of(name, "$row_id"), position),
+            new SqlIdentifier("row_id", position));
+    SqlSelect rows =
+        Selects.of(
+            position,
+            new SqlNodeList(List.of(rowId), position),
+            SqlStdOperatorTable.AS.createCall(position, others, alias),
+            node.where());
+    PlannedStatement.Query query = scope.queries().query(rows);
+    return new Command.SetTier.Rows(table, query);
+  }
+}

@@ -1,0 +1,115 @@
+package io.phenixdb.planner.statement.ddl.alter;
+
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
+import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
+import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Columns whose values are computed anew for another type. Steps: (1) a new column takes the place
+ * and name of the old one, which moves to the end under a name of its own, and what is built on it
+ * goes; (2) an UPDATE fills the new column; (3) the old column goes, and what was built on it is
+ * built again. Confined to one planning.
+ */
+final class ConvertedColumns {
+  private static final String OLD = "$old_";
+
+  private final DdlScope scope;
+  private final TableDefinition table;
+  private final Map<Integer, ColumnDefinition> columns = new LinkedHashMap<>();
+
+  /** The ordinals of the hidden columns that are generated from those. */
+  private final Set<Integer> derived = new HashSet<>();
+
+  ConvertedColumns(DdlScope scope, TableDefinition table) {
+    this.scope = scope;
+    this.table = table;
+  }
+
+  boolean isEmpty() {
+    return columns.isEmpty() && derived.isEmpty();
+  }
+
+  /** Notes a column; returns the name by which its old values are read. */
+  String add(int ordinal, ColumnDefinition old) {
+    columns.put(ordinal, old);
+    return old(old.name());
+  }
+
+  /** Replaces a hidden column by one that is computed again. */
+  void replaceDerived(TableDraft draft, int ordinal) {
+    draft.columns.set(
+        ordinal,
+        ColumnChanges.numbered(
+            draft.columns.get(ordinal),
+            Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
+    derived.add(ordinal);
+  }
+
+  /** What the column with the old values is called meanwhile. */
+  static String old(String column) {
+    return OLD + column;
+  }
+
+  private boolean concerns(Collection<Integer> ordinals) {
+    return ordinals.stream().anyMatch(each -> columns.containsKey(each) || derived.contains(each));
+  }
+
+  private List<IndexDefinition> indexes() {
+    return scope.catalog().indexesOf(table.id()).stream()
+        .filter(index -> concerns(index.allColumns()))
+        .toList();
+  }
+
+  /** What happens before the new columns are filled. */
+  List<CatalogChange> before(TableDraft draft) {
+    TableDraft open = new TableDraft(draft.definition());
+    columns.forEach((ordinal, old) -> {
+      open.columns.set(ordinal, plain(open.columns.get(ordinal)));
+      open.columns.add(ColumnChanges.named(plain(old), old(old.name())));
+    });
+    if (open.primaryKey != null && concerns(open.primaryKey.columns())) {
+      open.primaryKey = null;
+    }
+    open.uniqueKeys.removeIf(key -> concerns(key.columns()));
+    open.foreignKeys.removeIf(key -> concerns(key.columns()));
+    List<CatalogChange> changes = new ArrayList<>();
+    indexes().forEach(index -> changes.add(new CatalogChange.DropIndex(index.id())));
+    changes.add(new CatalogChange.AlterTable(open.definition()));
+    return changes;
+  }
+
+  /** What happens when they are filled. */
+  List<CatalogChange> after(TableDraft draft) {
+    List<CatalogChange> changes = new ArrayList<>();
+    // The properties of graphs have moved with the old columns, and return to their ordinals.
+    for (PropertyGraphDefinition graph : scope.catalog().graphsOf(table.id())) {
+      if (columns.keySet().stream()
+          .anyMatch(ordinal -> new OrdinalShift(ordinal).isUsed(graph, table.id()))) {
+        changes.add(new CatalogChange.CreateGraph(graph.withId(scope.newId()), true));
+      }
+    }
+    changes.add(new CatalogChange.AlterTable(draft.definition()));
+    indexes()
+        .forEach(index ->
+            changes.add(new CatalogChange.CreateIndex(index.renewed(scope.newId(), index.name()))));
+    return changes;
+  }
+
+  private static ColumnDefinition plain(ColumnDefinition column) {
+    return ColumnChanges.nullable(ColumnChanges.identified(column, IdentityKind.NONE, 0), true);
+  }
+}

@@ -1,0 +1,88 @@
+package io.phenixdb.planner.statement.ddl.alter;
+
+import io.phenixdb.parser.ddl.alter.NamedAction;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+
+/**
+ * Plans ENABLE TRIGGER and DISABLE TRIGGER. PostgreSQL enforces a foreign key by triggers on both
+ * of its tables, so ALL includes the table's side of each foreign key.
+ */
+record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) {
+
+  /**
+   * Adds the changes to the alteration.
+   *
+   * @param relationId the id of the table, or of the view of one of its partitions
+   */
+  void plan(long relationId) {
+    TableDefinition table = alteration.table;
+    AccessCheck check = new AccessCheck(scope.context());
+    check.requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
+    String name = CatalogNames.last(action.name());
+    boolean every = name.equals("user") || name.equals("all");
+    List<TriggerDefinition> triggers =
+        scope.catalog().triggersOf(table.id()).stream()
+            .filter(trigger ->
+                relationId == table.id()
+                    || trigger.relationId() == relationId
+                    || (trigger.relationId() == table.id() && trigger.eachRow()))
+            .filter(trigger -> every || trigger.name().equals(name))
+            .toList();
+    if (triggers.isEmpty() && !every) {
+      throw StatementErrors.at(
+          action,
+          SqlState.UNDEFINED_OBJECT,
+          "trigger \"%s\" for table \"%s\" does not exist".formatted(name, table.name().name()));
+    }
+    triggers.forEach(trigger ->
+        alteration.after.add(new CatalogChange.PutTrigger(trigger.disabled(disables()))));
+    boolean hasKeys = name.equals("all") && switchForeignKeys();
+    if (hasKeys) {
+      check.requireSuperuser("disable or enable foreign keys");
+    }
+    if (relationId != table.id()
+        && (hasKeys || triggers.stream().anyMatch(trigger -> trigger.relationId() != relationId))) {
+      alteration.warn(
+          "this applies to all partitions of "
+              + table.name()
+              + ", which share its foreign keys and triggers");
+    }
+  }
+
+  private boolean disables() {
+    return action.action() == NamedAction.Kind.DISABLE_TRIGGER;
+  }
+
+  /** Returns whether the table takes part in any foreign key. */
+  private boolean switchForeignKeys() {
+    long id = alteration.table.id();
+    alteration.draft.foreignKeys.replaceAll(
+        key -> asParent(key.disabled(disables(), key.parentDisabled())));
+    boolean any = !alteration.draft.foreignKeys.isEmpty();
+    for (TableDefinition child : scope.catalog().childrenOf(id)) {
+      if (child.id() != id) {
+        alteration.after.add(
+            new CatalogChange.AlterTable(
+                child.withForeignKeys(child.foreignKeys().stream().map(this::asParent).toList())));
+        any = true;
+      }
+    }
+    return any;
+  }
+
+  private ForeignKeyDefinition asParent(ForeignKeyDefinition key) {
+    return key.referencedTableId() == alteration.table.id()
+        ? key.disabled(key.childDisabled(), disables())
+        : key;
+  }
+}

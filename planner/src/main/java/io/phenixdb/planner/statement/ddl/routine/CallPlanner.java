@@ -1,0 +1,110 @@
+package io.phenixdb.planner.statement.ddl.routine;
+
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.CallProcedure;
+import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** Plans CALL and DO. Stateless. */
+public final class CallPlanner {
+  private CallPlanner() {}
+
+  /** Plans CALL. */
+  public static Command plan(CallProcedure statement, DdlScope scope) {
+    SqlCall call = statement.call();
+    InterpretedCalls calls = new InterpretedCalls(scope.context(), scope.queries());
+    List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, scope.context());
+    String name = call.getOperator().getName();
+    if (candidates.isEmpty()) {
+      throw StatementErrors.at(
+          call, SqlState.UNDEFINED_FUNCTION, "procedure " + name + " does not exist");
+    }
+    FunctionDefinition procedure =
+        calls.choose(candidates, call, argument -> typeOf(argument, scope));
+    if (!procedure.traits().procedure()) {
+      throw StatementErrors.at(
+          call, SqlState.WRONG_OBJECT_TYPE, name + " is a function", "run it with SELECT");
+    }
+    List<SqlNode> arguments = calls.arguments(procedure, call);
+    List<Integer> receivers =
+        IntStream.range(0, arguments.size())
+            .filter(i -> procedure.inputs().get(i).isOutput())
+            .mapToObj(i -> parameterOf(arguments.get(i)))
+            .toList();
+    return new Command.RunProcedure(
+        statement.title(),
+        calls.function(procedure, InterpretedFunction.Shape.ROWS),
+        arguments.isEmpty() ? null : scope.queries().query(select(arguments)),
+        new RoutineTypes(scope.context(), scope.queries()).result(procedure)
+                instanceof DeclaredType.Row row
+            ? row.columns()
+            : List.of(),
+        receivers);
+  }
+
+  private static @Nullable DataType typeOf(SqlNode argument, DdlScope scope) {
+    return argument instanceof SqlCharStringLiteral
+            || argument instanceof SqlDynamicParam
+            || SqlUtil.isNullLiteral(argument, false)
+        ? null
+        : scope.queries().columns(select(List.of(CopyingShuttle.copy(argument)))).getFirst().type();
+  }
+
+  private static int parameterOf(SqlNode argument) {
+    if (argument.getKind() == SqlKind.CAST) {
+      return parameterOf(((SqlCall) argument).operand(0));
+    }
+    return argument instanceof SqlDynamicParam parameter ? parameter.getIndex() : -1;
+  }
+
+  private static SqlNode select(List<SqlNode> items) {
+    return Selects.of(SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), null, null);
+  }
+
+  /** Plans DO. */
+  static Command anonymous(String body, DdlScope scope) {
+    FunctionPlanner.checkSyntax(Body.ofPlpgsql(body));
+    FunctionDefinition block =
+        new FunctionDefinition(
+            0,
+            new QualifiedName(scope.context().schema(), "inline_code_block"),
+            List.of(),
+            FunctionDefinition.VOID,
+            List.of(),
+            false,
+            FunctionDefinition.Language.PLPGSQL,
+            body,
+            false,
+            null,
+            null);
+    return new Command.RunProcedure(
+        "DO",
+        new InterpretedFunction(block, InterpretedFunction.Shape.ROWS, null),
+        null,
+        List.of(),
+        List.of());
+  }
+}

@@ -1,0 +1,270 @@
+package io.phenixdb.planner.statement.ddl.routine;
+
+import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.CreateFunction;
+import io.phenixdb.parser.routine.RoutineName;
+import io.phenixdb.parser.routine.RoutineStatement;
+import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.routine.Polymorphism;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.statement.ddl.alter.DropSet;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the definitions of functions and procedures. */
+public final class FunctionPlanner {
+  private final DdlScope scope;
+  private final RoutineTypes types;
+  private final RoutineNames names;
+
+  /** Plans with the catalog and the names of a statement. */
+  public FunctionPlanner(DdlScope scope) {
+    this.scope = scope;
+    this.types = new RoutineTypes(scope.context(), scope.queries());
+    this.names = new RoutineNames(scope);
+  }
+
+  /** Plans CREATE FUNCTION and CREATE PROCEDURE. */
+  public Command create(CreateFunction statement) {
+    CreateFunction.Clauses clauses = statement.clauses();
+    SqlIdentifier written = new SqlIdentifier(clauses.name(), statement.getParserPosition());
+    boolean temporary =
+        !written.isSimple()
+            && written.names.getFirst().equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA);
+    QualifiedName name =
+        temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
+    FunctionDefinition fresh = definition(0, name, clauses, null);
+    check(statement, fresh);
+    var _ = fresh.withTypes(this::usable);
+    FunctionDefinition known = names.twin(fresh);
+    if (known != null) {
+      requireReplaceable(statement, known, fresh);
+    }
+    List<CatalogChange> changes = new ArrayList<>();
+    if (temporary && !scope.names().hasTemporarySchema()) {
+      changes.add(new CatalogChange.CreateSchema(name.schema()));
+    }
+    changes.add(
+        new CatalogChange.PutFunction(
+            definition(known == null ? scope.newId() : known.id(), name, clauses, known)));
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  private static Command put(Statement statement, FunctionDefinition function) {
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutFunction(function)));
+  }
+
+  private FunctionDefinition definition(
+      long id,
+      QualifiedName name,
+      CreateFunction.Clauses clauses,
+      @Nullable FunctionDefinition replaced) {
+    boolean restricted = replaced != null && replaced.traits().restricted();
+    FunctionDefinition plain =
+        new FunctionDefinition(
+            id,
+            name,
+            clauses.parameters().stream().map(RoutineNames::parameter).toList(),
+            clauses.result(),
+            clauses.columns().stream().map(RoutineNames::parameter).toList(),
+            clauses.rows(),
+            clauses.procedural()
+                ? FunctionDefinition.Language.PLPGSQL
+                : FunctionDefinition.Language.SQL,
+            clauses.body(),
+            false,
+            replaced == null ? null : replaced.comment(),
+            new FunctionDefinition.Options(
+                clauses.procedure(),
+                null,
+                false,
+                Map.of(),
+                restricted,
+                null,
+                isBoundOnce(clauses)));
+    return changed(plain.withTypes(this::resolved), clauses.traits());
+  }
+
+  private static boolean isBoundOnce(CreateFunction.Clauses clauses) {
+    return clauses.standardBody()
+        && !clauses.procedural()
+        && clauses.parameters().stream().noneMatch(each -> Polymorphism.is(each.type()))
+        && InterpretedCalls.isOneQuery(clauses.body());
+  }
+
+  /** A type as it is stored: one that is taken from a column does not follow that column. */
+  private String resolved(String type) {
+    return TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
+        ? types.scalar(type).toString()
+        : type;
+  }
+
+  private static FunctionDefinition changed(
+      FunctionDefinition function, CreateFunction.Traits traits) {
+    FunctionDefinition.Options old = function.traits();
+    Map<String, String> settings =
+        new HashMap<>(traits.settings().containsKey("all") ? Map.of() : old.settings());
+    traits
+        .settings()
+        .forEach((name, value) -> settings.compute(name, (key, before) -> value.orElse(null)));
+    return function.with(
+        Objects.requireNonNullElse(traits.strict(), function.strict()),
+        new FunctionDefinition.Options(
+            old.procedure(),
+            traits.volatility() == null
+                ? old.volatility()
+                : FunctionDefinition.Volatility.valueOf(traits.volatility()),
+            Objects.requireNonNullElse(traits.definer(), old.definer()),
+            settings,
+            old.restricted(),
+            old.aggregate(),
+            old.standardBody()));
+  }
+
+  /**
+   * Refuses types that do not exist and syntax errors. The tables that a body names may come later.
+   */
+  private void check(CreateFunction statement, FunctionDefinition function) {
+    if (!Polymorphism.isDecidable(function)) {
+      throw invalid(statement, "a polymorphic result needs a parameter of the same family");
+    }
+    FunctionDefinition example =
+        function.withTypes(
+            type -> !Polymorphism.is(type) ? type : Polymorphism.isArray(type) ? "TEXT[]" : "TEXT");
+    for (Parameter parameter : example.parameters()) {
+      if (types.scalar(parameter.type()).component() == null
+          && parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
+        throw invalid(statement, "a VARIADIC parameter must be an array");
+      }
+    }
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    if (function.isOfTriggers() && (!procedural || !function.parameters().isEmpty())) {
+      throw invalid(statement, "a trigger function is written in PL/pgSQL and has no parameters");
+    }
+    // A dump defines a function before the table whose rows it returns.
+    if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) {
+      var unused = types.result(example);
+    }
+    checkSyntax(procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false));
+  }
+
+  /** Refuses a body with a statement that cannot be parsed. */
+  static void checkSyntax(Body body) {
+    for (Sql sql : body.statements()) {
+      try {
+        var unused = StoredSql.statement(sql.text());
+      } catch (ParseError e) {
+        // What is not supported may stand in a branch that never runs.
+        if (e.sqlState().equals(ParseError.SYNTAX_ERROR)) {
+          throw StatementErrors.at(
+              null, SqlState.SYNTAX_ERROR, "line " + sql.line() + " of the body: " + e.sentence());
+        }
+      }
+    }
+  }
+
+  private static RuntimeException invalid(SqlNode place, String why) {
+    return StatementErrors.at(place, SqlState.INVALID_FUNCTION_DEFINITION, why);
+  }
+
+  private static void requireReplaceable(
+      CreateFunction statement, FunctionDefinition known, FunctionDefinition fresh) {
+    if (!statement.clauses().replace()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.DUPLICATE_FUNCTION,
+          "function \"" + known.name().name() + "\" already exists with the same argument types",
+          "write CREATE OR REPLACE");
+    }
+    if (known.isOfTriggers() != fresh.isOfTriggers()
+        || known.traits().aggregate() != null
+        || known.traits().procedure() != fresh.traits().procedure()) {
+      throw invalid(
+          statement,
+          "the kind of routine " + known.name().name() + " cannot change; drop it first");
+    }
+  }
+
+  /** Plans the other statements about routines and triggers. */
+  public Command plan(RoutineStatement statement) {
+    return switch (statement.action()) {
+      case RoutineStatement.Drop drop -> drop(statement, drop);
+      case RoutineStatement.Alter alter ->
+          put(statement, changed(names.required(alter.name()), alter.traits()));
+      case RoutineStatement.Comment comment ->
+          put(statement, names.required(comment.name()).withComment(comment.comment()));
+      case RoutineStatement.Rename rename -> put(statement, renamed(statement, rename));
+      case RoutineStatement.DropTrigger drop -> new TriggerPlanner(scope).drop(statement, drop);
+      case RoutineStatement.RenameTrigger rename ->
+          new TriggerPlanner(scope).rename(statement, rename);
+      case RoutineStatement.Do block -> CallPlanner.anonymous(block.body(), scope);
+    };
+  }
+
+  private FunctionDefinition renamed(SqlNode place, RoutineStatement.Rename rename) {
+    FunctionDefinition function = names.required(rename.name());
+    String old = function.name().name();
+    String schema =
+        scope
+            .context()
+            .schemaNamed(Objects.requireNonNullElse(rename.schema(), function.name().schema()));
+    FunctionDefinition renamed =
+        function.named(
+            new QualifiedName(schema, Objects.requireNonNullElse(rename.newName(), old)));
+    if (names.twin(renamed) != null) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists");
+    }
+    return renamed;
+  }
+
+  private Command drop(RoutineStatement statement, RoutineStatement.Drop drop) {
+    DropSet drops = new DropSet(scope, drop.cascade());
+    for (RoutineName name : drop.names()) {
+      FunctionDefinition function = drop.ifExists() ? names.find(name) : names.required(name);
+      if (function != null) {
+        drops.add(function);
+      }
+    }
+    if (drops.afterColumns(statement, now -> new FunctionPlanner(now).drop(statement, drop))
+        instanceof Command staged) {
+      return staged;
+    }
+    List<CatalogChange> changes = drops.changes(statement);
+    return changes.isEmpty()
+        ? DdlScope.skipped(
+            statement.title(),
+            "function \"" + CatalogNames.text(drop.names().getFirst()) + "\" does not exist")
+        : DdlScope.changed(statement.title(), changes);
+  }
+
+  /** A type of a signature; 42501 without USAGE on it. */
+  private String usable(String type) {
+    List<String> name = TypeReference.of(type).names();
+    new AccessCheck(scope.context())
+        .requireType(name.isEmpty() ? null : scope.context().findType(name));
+    return type;
+  }
+}

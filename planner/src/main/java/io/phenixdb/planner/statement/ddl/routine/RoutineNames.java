@@ -1,0 +1,99 @@
+package io.phenixdb.planner.statement.ddl.routine;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.routine.CreateFunction;
+import io.phenixdb.parser.routine.RoutineName;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.rewrite.routine.Polymorphism;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds functions and procedures by their names and the types of their inputs. */
+public final class RoutineNames {
+  private final DdlScope scope;
+  private final RoutineTypes types;
+
+  /** Looks into the catalog of a statement. */
+  public RoutineNames(DdlScope scope) {
+    this.scope = scope;
+    this.types = new RoutineTypes(scope.context(), scope.queries());
+  }
+
+  /** The routine of a name; 42883 when there is none. */
+  public FunctionDefinition required(RoutineName name) {
+    FunctionDefinition function = find(name);
+    if (function == null) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_FUNCTION,
+          "function " + CanonicalText.of(name) + " does not exist");
+    }
+    return function;
+  }
+
+  /** The routine of a name, or null; 42725 when the name alone does not tell. */
+  @Nullable FunctionDefinition find(RoutineName name) {
+    List<FunctionDefinition> all = UserFunctionNames.named(name.names, scope.context());
+    List<CreateFunction.Parameter> written = name.parameters();
+    if (written == null && all.size() > 1) {
+      throw StatementErrors.at(
+          name,
+          SqlState.AMBIGUOUS_FUNCTION,
+          "there are several functions " + CatalogNames.text(name),
+          "write the types of its arguments");
+    }
+    return all.stream()
+        .filter(each ->
+            written == null
+                || identity(each.parameters())
+                    .equals(identity(written.stream().map(RoutineNames::parameter).toList())))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Another routine with the same name and types of inputs, or null. */
+  @Nullable FunctionDefinition twin(FunctionDefinition function) {
+    return scope.catalog().overloads(function.name()).stream()
+        .filter(other ->
+            other.id() != function.id()
+                && identity(other.parameters()).equals(identity(function.parameters())))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Lengths and precisions do not tell routines apart. */
+  private List<Long> identity(List<Parameter> parameters) {
+    return parameters.stream()
+        .filter(each -> each.mode() != FunctionDefinition.Mode.OUT)
+        .map(each -> oid(each.type()))
+        .toList();
+  }
+
+  private long oid(String written) {
+    Long polymorphic = Polymorphism.oid(written);
+    if (polymorphic != null) {
+      return polymorphic;
+    }
+    DataType type = types.scalar(written);
+    return PostgresType.oid(type.kind() == TypeKind.VARCHAR ? DataType.VARCHAR : type);
+  }
+
+  static Parameter parameter(CreateFunction.Parameter written) {
+    String mode = written.mode();
+    return new Parameter(
+        written.name(),
+        written.type(),
+        written.defaultSql(),
+        mode == null ? null : FunctionDefinition.Mode.valueOf(mode));
+  }
+}

@@ -1,0 +1,230 @@
+package io.phenixdb.planner.statement.ddl.routine;
+
+import io.phenixdb.parser.routine.CreateTrigger;
+import io.phenixdb.parser.routine.RoutineStatement;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Plans CREATE TRIGGER and DROP TRIGGER. */
+public final class TriggerPlanner {
+  private final DdlScope scope;
+
+  /** Plans with the catalog and the names of a statement. */
+  public TriggerPlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** Plans CREATE TRIGGER. */
+  public Command create(CreateTrigger statement) {
+    CreateTrigger.Clauses clauses = statement.clauses();
+    SqlIdentifier written = new SqlIdentifier(clauses.table(), statement.getParserPosition());
+    Subject subject = subject(written);
+    TriggerDefinition known = find(subject, clauses.name());
+    if (known != null && !clauses.replace()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.DUPLICATE_OBJECT,
+          "trigger \"" + clauses.name() + "\" of table " + subject.name() + " already exists",
+          "write CREATE OR REPLACE TRIGGER");
+    }
+    TableDefinition table = subject.table();
+    checkTiming(statement, subject);
+    if (table != null) {
+      for (String column : clauses.columns()) {
+        CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
+      }
+    }
+    FunctionDefinition function = function(statement);
+    CreateTrigger.Options options = clauses.options();
+    TriggerDefinition trigger =
+        new TriggerDefinition(
+            known == null ? scope.newId() : known.id(),
+            clauses.name(),
+            table == null ? subject.id() : table.id(),
+            clauses.before(),
+            clauses.events().stream().map(TriggerDefinition.Event::valueOf).toList(),
+            clauses.columns(),
+            clauses.condition(),
+            clauses.eachRow(),
+            function.id(),
+            clauses.arguments(),
+            new TriggerDefinition.Options(
+                options.oldTable(),
+                options.newTable(),
+                options.deferrable(),
+                options.deferred(),
+                false,
+                table == null || table.id() == subject.id() ? 0 : subject.id()));
+    check(statement, trigger, table);
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
+  }
+
+  /**
+   * What a trigger is for: a table, a partition or a view.
+   *
+   * @param table that has the rows; null for a view
+   */
+  private record Subject(long id, String name, @Nullable TableDefinition table) {}
+
+  private Subject subject(SqlIdentifier name) {
+    ViewDefinition view =
+        scope.names().findTable(name) == null
+            ? scope.names().find(name, scope.catalog()::view)
+            : null;
+    if (view != null) {
+      return new Subject(view.id(), view.name().name(), scope.catalog().partitioned(view.id()));
+    }
+    TableDefinition table = scope.names().allStored(name, "have triggers");
+    return new Subject(table.id(), table.name().name(), table);
+  }
+
+  /** The rows of a view have INSTEAD OF triggers, and nothing else has. */
+  private static void checkTiming(CreateTrigger statement, Subject subject) {
+    CreateTrigger.Clauses clauses = statement.clauses();
+    if (subject.table() != null) {
+      if (clauses.instead()) {
+        throw StatementErrors.at(
+            statement,
+            SqlState.WRONG_OBJECT_TYPE,
+            "\"" + subject.name() + "\" is a table, which cannot have INSTEAD OF triggers");
+      }
+      return;
+    }
+    CreateTrigger.Options options = clauses.options();
+    if ((clauses.eachRow() && !clauses.instead())
+        || clauses.events().contains("TRUNCATE")
+        || options.oldTable() != null
+        || options.newTable() != null
+        || options.deferrable()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.WRONG_OBJECT_TYPE,
+          "\""
+              + subject.name()
+              + "\" is a view, which has INSTEAD OF triggers for rows and plain triggers for statements");
+    }
+    if (clauses.instead() && !clauses.eachRow()) {
+      throw StatementErrors.unsupported(
+          statement, "INSTEAD OF triggers must be FOR EACH ROW", null);
+    }
+    if (clauses.condition() != null || !clauses.columns().isEmpty()) {
+      throw StatementErrors.unsupported(
+          statement, "the triggers of a view cannot have a WHEN condition or a column list", null);
+    }
+  }
+
+  private void check(SqlNode place, TriggerDefinition trigger, @Nullable TableDefinition table) {
+    TriggerDefinition.Options options = trigger.traits();
+    boolean tables = options.oldTable() != null || options.newTable() != null;
+    if (trigger.before() && (tables || options.deferrable())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "only an AFTER trigger has transition tables or can be deferred");
+    }
+    if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE)
+        && (trigger.eachRow() || tables)) {
+      throw StatementErrors.unsupported(
+          place,
+          "a TRUNCATE trigger sees no rows",
+          "write FOR EACH STATEMENT, without REFERENCING");
+    }
+    if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE) && options.partitionId() != 0) {
+      throw StatementErrors.unsupported(place, "a partition has no TRUNCATE triggers", null);
+    }
+    if (table != null && trigger.condition() instanceof String condition) {
+      scope
+          .definitions()
+          .validate(
+              new StoredText(
+                  StoredText.Kind.TRIGGER, table.id(), trigger.id(), trigger.name(), condition));
+    }
+  }
+
+  private FunctionDefinition function(CreateTrigger statement) {
+    List<String> name = statement.clauses().function();
+    FunctionDefinition function =
+        UserFunctionNames.named(name, scope.context()).stream()
+            .filter(each -> each.inputs().isEmpty())
+            .findFirst()
+            .orElse(null);
+    if (function == null) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.UNDEFINED_FUNCTION,
+          "function " + String.join(".", name) + "() does not exist");
+    }
+    if (!function.isOfTriggers()) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "function " + function.name().name() + " must return type trigger");
+    }
+    return function;
+  }
+
+  private @Nullable TriggerDefinition find(Subject table, String name) {
+    return scope
+        .catalog()
+        .triggersOf(table.table() == null ? table.id() : table.table().id())
+        .stream()
+        .filter(trigger -> trigger.relationId() == table.id() && trigger.name().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Plans DROP TRIGGER. */
+  Command drop(RoutineStatement statement, RoutineStatement.DropTrigger drop) {
+    SqlIdentifier written = new SqlIdentifier(drop.table(), statement.getParserPosition());
+    boolean exists =
+        scope.names().findTable(written) != null
+            || scope.names().find(written, scope.catalog()::view) != null;
+    Subject table = drop.ifExists() && !exists ? null : subject(written);
+    if (table == null || (drop.ifExists() && find(table, drop.name()) == null)) {
+      return DdlScope.skipped(statement.title(), missing(drop.name(), drop.table().getLast()));
+    }
+    return DdlScope.changed(
+        statement.title(),
+        List.of(new CatalogChange.DropTrigger(required(statement, table, drop.name()).id())));
+  }
+
+  /** Plans ALTER TRIGGER. */
+  Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
+    Subject table = subject(new SqlIdentifier(rename.table(), statement.getParserPosition()));
+    if (find(table, rename.newName()) != null) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.DUPLICATE_OBJECT,
+          "trigger \"" + rename.newName() + "\" already exists");
+    }
+    TriggerDefinition renamed = required(statement, table, rename.name()).named(rename.newName());
+    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(renamed)));
+  }
+
+  /** A trigger of a table; 42704 when there is none of the name. */
+  private TriggerDefinition required(SqlNode place, Subject table, String name) {
+    TriggerDefinition trigger = find(table, name);
+    if (trigger == null) {
+      throw StatementErrors.at(place, SqlState.UNDEFINED_OBJECT, missing(name, table.name()));
+    }
+    return trigger;
+  }
+
+  private static String missing(String trigger, String table) {
+    return "trigger \"" + trigger + "\" for table \"" + table + "\" does not exist";
+  }
+}

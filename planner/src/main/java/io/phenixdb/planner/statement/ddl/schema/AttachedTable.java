@@ -1,0 +1,153 @@
+package io.phenixdb.planner.statement.ddl.schema;
+
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.Partitioning.Partition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What becomes of the definition of a table that is attached as a partition. It keeps its order of
+ * columns, its checks and its partitions. Immutable.
+ *
+ * @param table the one that is attached
+ * @param parent the partitioned table or partition
+ */
+record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation parent) {
+
+  /** The partition that it becomes, with a bound. */
+  Partition as(Partition bound) {
+    Partition own =
+        bound
+            .with(table.partitioning())
+            .withConstraints(
+                table.checks().stream()
+                    .filter(check ->
+                        parent.checks().stream()
+                            .noneMatch(other -> other.sql().equals(check.sql())))
+                    .toList(),
+                table.visibleColumns().stream()
+                    .filter(column ->
+                        !column.nullable()
+                            && parent.isNullable(
+                                parent
+                                    .table()
+                                    .columns()
+                                    .get(parent.table().columnOrdinal(column.name()))))
+                    .map(ColumnDefinition::id)
+                    .toList());
+    Partitioning alone = new Partitioning(List.of(), true, null, List.of(own), false, List.of());
+    return alone.map(this::ordered).moved(table, parent.table()).partitions().getFirst();
+  }
+
+  private Partition ordered(Partition partition) {
+    List<ColumnDefinition> columns = table.visibleColumns(partition.viewId());
+    boolean same = names(columns).equals(names(parent.table().visibleColumns()));
+    return partition.withColumnOrder(
+        same ? List.of() : columns.stream().map(ColumnDefinition::id).toList());
+  }
+
+  private static List<String> names(List<ColumnDefinition> columns) {
+    return columns.stream().map(ColumnDefinition::name).toList();
+  }
+
+  private static Map<String, DataType> shape(TableDefinition of) {
+    return of.visibleColumns().stream()
+        .collect(Collectors.toMap(ColumnDefinition::name, ColumnDefinition::type));
+  }
+
+  /**
+   * Refuses a table with other columns (42804), and one whose data or behaviour would be lost
+   * (55000).
+   */
+  void requireFit(SqlNode place) {
+    if (table.id() == parent.table().id()) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_TABLE, "a table cannot be a partition of itself");
+    }
+    if (!shape(table).equals(shape(parent.table()))) {
+      throw StatementErrors.at(
+          place, SqlState.DATATYPE_MISMATCH, "a partition has the columns of " + parent.name());
+    }
+    Catalog catalog = scope.catalog();
+    if (table.lineage() != null || !new Inheritance(catalog).children(table).isEmpty()) {
+      throw StatementErrors.at(
+          place,
+          SqlState.WRONG_OBJECT_TYPE,
+          "a partition cannot be typed, inherit or be inherited");
+    }
+    refuse(place, table.versioning() != null, "its history", "DROP SYSTEM VERSIONING");
+    refuse(
+        place,
+        catalog.triggersOf(table.id()).stream()
+            .anyMatch(trigger -> trigger.events().contains(TriggerDefinition.Event.TRUNCATE)),
+        "its TRUNCATE triggers",
+        "DROP TRIGGER");
+    refuse(
+        place,
+        catalog.rowPolicies().security(table.id()).enabled()
+            || !catalog.rowPolicies().of(table.id()).isEmpty(),
+        "its row level security",
+        "DROP POLICY and DISABLE ROW LEVEL SECURITY");
+    refuse(
+        place,
+        table.tiering() != null
+            || catalog.tierPolicies().stream().anyMatch(policy -> policy.tableId() == table.id()),
+        "its tiering rules",
+        "SET TIERING NONE and DROP TIER POLICY");
+  }
+
+  private void refuse(SqlNode place, boolean has, String what, String remedy) {
+    if (has) {
+      throw StatementErrors.at(
+          place,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "table " + table.name() + " would lose " + what + " as a partition of " + parent.name(),
+          "to give that up, use " + remedy + " first");
+    }
+  }
+
+  /** A sentence about the constraints that the parent does not enforce; null without any. */
+  @Nullable String notice() {
+    Map<String, String> kept = constraints(parent.table());
+    List<String> lost =
+        constraints(table).entrySet().stream()
+            .filter(constraint -> !kept.containsValue(constraint.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    return lost.isEmpty()
+        ? null
+        : "a partition has the keys of "
+            + parent.name()
+            + " alone; dropped: "
+            + String.join(", ", lost);
+  }
+
+  /** What each constraint demands, by its name. */
+  private static Map<String, String> constraints(TableDefinition of) {
+    Map<String, String> all = new LinkedHashMap<>();
+    of.keys().forEach(key -> all.put(key.name(), "UNIQUE " + titles(of, key.columns())));
+    of.foreignKeys()
+        .forEach(key ->
+            all.put(key.name(), titles(of, key.columns()) + " TO " + key.referencedTableId()));
+
+    return all;
+  }
+
+  private static List<String> titles(TableDefinition of, List<Integer> ordinals) {
+    return ordinals.stream().map(ordinal -> of.columns().get(ordinal).title()).toList();
+  }
+}

@@ -1,0 +1,100 @@
+package io.phenixdb.planner.statement.ddl.schema;
+
+import io.phenixdb.parser.ddl.ContinuousRefresh;
+import io.phenixdb.parser.ddl.CreateMaterializedView;
+import io.phenixdb.parser.ddl.RefreshMaterializedView;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.time.AggregateQueries;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans materialized views: tables that a query fills and nobody else writes. Everything that reads
+ * a table reads them, and they take indexes.
+ */
+public final class MaterializedViewPlanner {
+  private final DdlScope scope;
+
+  /** Plans with the catalog and the names of a statement. */
+  public MaterializedViewPlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /** Plans CREATE MATERIALIZED VIEW. */
+  public Command create(CreateMaterializedView statement) {
+    CreateMaterializedView.Clauses clauses = statement.clauses();
+    if (clauses.prebuilt()) {
+      return new PrebuiltViewPlanner(scope).plan(statement);
+    }
+    if (clauses.refresh() != null && clauses.refresh().finalBefore() instanceof SqlNode time) {
+      throw StatementErrors.at(
+          time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
+    }
+    QualifiedName name = scope.names().created(clauses.name());
+    if (clauses.ifNotExists() && scope.isRelation(name)) {
+      return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
+    }
+    scope.requireFree(clauses.name(), name);
+    StoredQuery query = StoredQuery.of(clauses, scope);
+    TableDraft draft = new TableDraft(scope.newId(), name);
+    draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
+    draft.query = query.sql();
+    ContinuousRefresh refresh = clauses.refresh();
+    if (refresh != null) {
+      new ContinuousAggregatePlanner(scope, query.sql()).plan(draft, refresh);
+    }
+    TableDefinition table = draft.definition();
+    List<CatalogChange> changes = List.of(new CatalogChange.CreateTable(table));
+    String filling =
+        refresh == null ? filling(table, query.sql()) : Command.RefreshContinuous.sql(table);
+    return clauses.withData()
+        ? new Command.CreateTableAs(changes, filling, List.of())
+        : DdlScope.changed(statement.title(), changes);
+  }
+
+  /** Plans REFRESH MATERIALIZED VIEW. */
+  public Command refresh(RefreshMaterializedView statement) {
+    TableDefinition table = find(scope, statement.name());
+    String query = table == null ? null : table.query();
+    if (table == null || query == null) {
+      throw undefined(scope, statement.name());
+    }
+    if (table.continuous() != null) {
+      return new AggregateQueries(table, scope.catalog()).refresh(statement.withData());
+    }
+    return new Command.RefreshView(table, statement.withData() ? filling(table, query) : null);
+  }
+
+  private static String filling(TableDefinition table, String query) {
+    return "INSERT INTO " + ObjectText.name(table.name()) + ' ' + query;
+  }
+
+  /** The materialized view of a name, or null. */
+  public static @Nullable TableDefinition find(DdlScope scope, SqlIdentifier name) {
+    TableDefinition table = scope.names().findTable(name);
+    return table == null || table.query() == null ? null : table;
+  }
+
+  /** The error that a name is no materialized view's. */
+  public static RuntimeException undefined(DdlScope scope, SqlIdentifier name) {
+    boolean table = scope.names().findTable(name) != null;
+    return StatementErrors.at(
+        name,
+        table ? SqlState.WRONG_OBJECT_TYPE : SqlState.UNDEFINED_TABLE,
+        "\""
+            + CatalogNames.text(name)
+            + (table ? "\" is a table, no materialized view" : "\" does not exist"));
+  }
+}

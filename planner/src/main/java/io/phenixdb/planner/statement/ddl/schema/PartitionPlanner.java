@@ -1,0 +1,263 @@
+package io.phenixdb.planner.statement.ddl.schema;
+
+import io.phenixdb.parser.ddl.TableConstraint;
+import io.phenixdb.parser.ddl.alter.AddConstraint;
+import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
+import io.phenixdb.parser.time.PartitionClause;
+import io.phenixdb.parser.time.PartitionStatement;
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.statement.ddl.alter.AlterTablePlanner;
+import io.phenixdb.planner.statement.ddl.alter.DropSet;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
+import io.phenixdb.planner.statement.ddl.table.PartitionViews;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.Partitioning.Partition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.engine.LockMode;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Plans CREATE TABLE ... PARTITION OF, ATTACH PARTITION and DETACH PARTITION. Used once. */
+public final class PartitionPlanner {
+  private final DdlScope scope;
+  private final PartitionStatement statement;
+  private final PartitionedRelation parent;
+  private final TableDefinition table;
+  private final Partitioning level;
+
+  /** Plans a statement; 42809 when its table has no PARTITION BY. */
+  public PartitionPlanner(DdlScope scope, PartitionStatement statement) {
+    this.scope = scope;
+    this.statement = statement;
+    this.parent = PartitionedRelation.of(statement.table(), scope);
+    this.table = parent.table();
+    Partitioning partitioning = parent.partitioning();
+    if (partitioning == null) {
+      throw StatementErrors.at(
+          statement.table(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "table " + parent.name() + " is not partitioned",
+          "create it with PARTITION BY RANGE (column)");
+    }
+    this.level = partitioning;
+  }
+
+  /** The statement's command. */
+  public Command plan() {
+    return switch (statement.action()) {
+      case CREATE, CREATE_IF_ABSENT -> create();
+      case ATTACH -> attach();
+      case DETACH -> detach();
+    };
+  }
+
+  private Command create() {
+    QualifiedName name =
+        statement.creation().temporary()
+            ? scope.names().createdTemporary(statement.name())
+            : scope.names().created(statement.name());
+    if (statement.action() == PartitionStatement.Action.CREATE_IF_ABSENT
+        && scope.isRelation(name)) {
+      return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
+    }
+    scope.requireFree(statement.name(), name);
+    requireSameLifetime(name);
+    Command created = created(name);
+    List<Function<DdlScope, Command>> stages = new ArrayList<>();
+    stages.add(_ -> created);
+    for (SqlNode constraint : statement.creation().constraints()) {
+      stages.add(
+          AlterTablePlanner.stage(
+              Trees.name(name),
+              constraint instanceof SqlIdentifier column
+                  ? new SetColumnNotNull(column.getParserPosition(), column, true)
+                  : new AddConstraint(
+                      constraint.getParserPosition(), (TableConstraint) constraint)));
+    }
+    return scope.inStages(statement.title(), stages);
+  }
+
+  private Command created(QualifiedName name) {
+    PartitionBounds bounds = bounds();
+    PartitionClause clause = statement.creation().partitioning();
+    Partitioning own = clause == null ? null : PartitionKeys.plan(clause, table, scope);
+    requireRoom(own);
+    List<Integer> order = parent.view() == null ? List.of() : parent.path().getLast().columnOrder();
+    String taken = inDefault(bounds.written());
+    return new Command.InSteps(
+        statement.title(),
+        bounds.valuesSql(taken),
+        row -> {
+          Partition partition =
+              bounds
+                  .computed(row, "the default partition has rows within the bound")
+                  .with(own)
+                  .withColumnOrder(order);
+          List<CatalogChange> changes = Partitions.changes(with(partition), scope.catalog());
+          changes.add(view(partition, name));
+          return List.of(DdlScope.changed(statement.title(), changes));
+        });
+  }
+
+  private void requireSameLifetime(QualifiedName name) {
+    String temporary = scope.context().temporarySchema();
+    if (name.schema().equals(temporary) != table.name().schema().equals(temporary)) {
+      throw StatementErrors.at(
+          statement.name(),
+          SqlState.WRONG_OBJECT_TYPE,
+          "a table and its partitions are all temporary or all permanent");
+    }
+  }
+
+  /** A table with an interval may have rows within the bound that a new level has no place for. */
+  private void requireRoom(@Nullable Partitioning own) {
+    if (own != null && level.widthSql() != null) {
+      throw StatementErrors.unsupported(
+          statement, "the partitions of a table with an interval cannot be partitioned", null);
+    }
+  }
+
+  private PartitionBounds bounds() {
+    return new PartitionBounds(Objects.requireNonNull(statement.bound()), parent, scope);
+  }
+
+  /** What is true for the rows of a new partition alone. */
+  private String condition(Partition partition) {
+    return "("
+        + parent.condition()
+        + ") AND ("
+        + new PartitionConditions(table, level).of(partition)
+        + ")";
+  }
+
+  /** A query for the rows of the default partition that a new one would take; null without one. */
+  private @Nullable String inDefault(Partition partition) {
+    return level.partitions().stream().anyMatch(Partition::isDefault)
+        ? rows(table.name(), condition(partition))
+        : null;
+  }
+
+  private static String rows(QualifiedName of, String condition) {
+    return "SELECT 1 FROM " + ObjectText.name(of) + " WHERE " + condition;
+  }
+
+  private TableDefinition with(Partition partition) {
+    return parent.with(
+        level.with(Stream.concat(level.partitions().stream(), Stream.of(partition)).toList()));
+  }
+
+  private CatalogChange view(Partition partition, QualifiedName name) {
+    return new CatalogChange.CreateView(PartitionViews.of(with(partition), partition, name), false);
+  }
+
+  /** The rows move into the table, and a view takes the place of the one that they were in. */
+  private Command attach() {
+    TableDefinition other = scope.names().filledByUsers(statement.name());
+    CatalogNames.requireLocal(other, statement, "be a partition");
+    requireSameLifetime(other.name());
+    AttachedTable attached = new AttachedTable(scope, other, parent);
+    attached.requireFit(statement.name());
+    requireRoom(other.partitioning());
+    PartitionBounds bounds = bounds();
+    String outside = rows(other.name(), "(" + condition(bounds.written()) + ") IS NOT TRUE");
+    String taken = inDefault(bounds.written());
+    DropSet drops = new DropSet(scope, false);
+    drops.add(other);
+    // The views of its own partitions stay, and are pointed to the table.
+    List<CatalogChange> dropped =
+        drops.changes(statement).stream()
+            .filter(change -> !(change instanceof CatalogChange.DropView))
+            .toList();
+    return new Command.InSteps(
+        statement.title(),
+        bounds.valuesSql(taken == null ? outside : outside + " UNION ALL " + taken),
+        row -> {
+          Partition partition =
+              attached.as(
+                  bounds.computed(
+                      row,
+                      "its rows are not all within the bound, or the default partition has such"));
+          List<CatalogChange> views =
+              new ArrayList<>(PartitionViews.changes(with(partition), scope.catalog()));
+          views.add(view(partition, other.name()));
+          for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
+            views.add(
+                new CatalogChange.PutTrigger(
+                    trigger.moved(
+                        table.id(),
+                        trigger.relationId() == other.id()
+                            ? partition.viewId()
+                            : trigger.relationId())));
+          }
+          return List.of(
+              new Command.LockTables(List.of(other), LockMode.ACCESS_EXCLUSIVE, false, false),
+              new Command.ChangeAndFill(
+                  List.of(new CatalogChange.AlterTable(with(partition))),
+                  List.of(copying(other.name(), table.name())),
+                  dropped),
+              new Command.ChangeCatalog(statement.title(), views, attached.notice()));
+        });
+  }
+
+  private String copying(QualifiedName from, QualifiedName to) {
+    String columns =
+        table.visibleColumns().stream()
+            .filter(column -> !column.isGenerated())
+            .map(column -> Identifiers.text(column.name()))
+            .collect(Collectors.joining(", "));
+    return "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s"
+        .formatted(ObjectText.name(to), columns, columns, ObjectText.name(from));
+  }
+
+  /** The rows move into a table that takes the place of the view. */
+  private Command detach() {
+    PartitionedRelation partition = PartitionedRelation.partition(statement.name(), scope);
+    if (partition == null
+        || level.partitions().stream().noneMatch(each -> each.viewId() == partition.id())) {
+      throw StatementErrors.at(
+          statement.name(),
+          SqlState.UNDEFINED_TABLE,
+          "\"" + CatalogNames.text(statement.name()) + "\" is no partition of " + parent.name());
+    }
+    DetachedTable detached = new DetachedTable(scope, partition);
+    DropSet indexes = new DropSet(scope, false);
+    indexes.addIndexes(partition);
+    List<Command> steps =
+        List.of(
+            new Command.LockTables(List.of(table), LockMode.ACCESS_EXCLUSIVE, false, false),
+            DdlScope.changed(statement.title(), detached.creation()),
+            new Command.ChangeAndFill(
+                List.of(),
+                List.of(
+                    copying(table.name(), partition.name()) + " WHERE " + partition.condition())),
+            new Command.Truncate(
+                List.of(),
+                List.of(),
+                List.of(Partitions.rows(statement, table, partition.id(), scope))),
+            DdlScope.changed(statement.title(), indexes.changes(statement)));
+    return scope.inStages(
+        statement.title(),
+        List.of(
+            _ -> new Command.InSteps(statement.title(), null, _ -> steps),
+            now -> DdlScope.changed(statement.title(), detached.completion(now.catalog()))));
+  }
+}

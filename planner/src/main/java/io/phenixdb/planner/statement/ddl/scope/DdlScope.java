@@ -1,0 +1,138 @@
+package io.phenixdb.planner.statement.ddl.scope;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.statement.definition.Definitions;
+import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.error.PlanningErrors;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the planning of one definition works with.
+ *
+ * @param names lookup of names
+ */
+public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNames names) {
+
+  /** The scope of a statement. */
+  public static DdlScope of(PlanningContext context, QueryPlanning queries) {
+    return new DdlScope(context, queries, new CatalogNames(context));
+  }
+
+  /** The same in another context. */
+  public DdlScope in(PlanningContext other) {
+    return of(other, queries.in(other));
+  }
+
+  /** The stored definitions and their dependencies. */
+  public Definitions definitions() {
+    return new Definitions(context, queries);
+  }
+
+  /** The other tables that have a foreign key to a table. */
+  public List<TableDefinition> referring(long tableId) {
+    return catalog().childrenOf(tableId).stream().filter(table -> table.id() != tableId).toList();
+  }
+
+  /** The catalog as the statement sees it. */
+  public Catalog catalog() {
+    return context.catalog();
+  }
+
+  /** An id for an object that the statement makes. */
+  public long newId() {
+    return context.newObjectId().getAsLong();
+  }
+
+  /** Whether a table, view, sequence or graph has a name: they share one name space. */
+  public boolean isRelation(QualifiedName name) {
+    Catalog catalog = catalog();
+    return catalog.table(name) != null
+        || catalog.view(name) != null
+        || catalog.sequence(name) != null
+        || catalog.graph(name) != null;
+  }
+
+  /** Refuses a name that a table, view, sequence or graph has already (42P07). */
+  public void requireFree(SqlNode place, QualifiedName name) {
+    if (isRelation(name)) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_TABLE, "relation \"" + name.name() + "\" already exists");
+    }
+  }
+
+  /** The first name that is free: the wanted one, or that with the least number behind it. */
+  public QualifiedName freeRelation(String schema, String wanted) {
+    return new QualifiedName(
+        schema, Naming.free(wanted, name -> isRelation(new QualifiedName(schema, name))));
+  }
+
+  /** The id of the domain that a type names, or that its elements are of; else 0. */
+  public long domainId(SqlDataTypeSpec type) {
+    return DomainValue.domainId(type.getTypeNameSpec(), context);
+  }
+
+  /** A definition whose stages are each planned with the catalog that the one before has left. */
+  public Command inStages(String tag, List<Function<DdlScope, Command>> stages) {
+    return new Command.Stages(tag, stages.stream().map(this::later).toList());
+  }
+
+  private Function<PlanningContext, Command> later(Function<DdlScope, Command> stage) {
+    return now -> {
+      try {
+        PlanningContext local = now.withoutForeignSources();
+        return stage.apply(of(local, queries.in(local)));
+      } catch (RuntimeException e) {
+        throw PlanningErrors.translate(e);
+      }
+    };
+  }
+
+  /** Whether an index of any kind has a name. */
+  public boolean isIndex(QualifiedName name) {
+    return catalog().index(name) != null
+        || catalog().vectorIndex(name) != null
+        || catalog().textIndex(name) != null;
+  }
+
+  /** Refuses parameters: a definition outlives the execution that would bind them (42P02). */
+  public static void requireNoParameters(@Nullable SqlNode node, String what) {
+    if (node == null) {
+      return;
+    }
+    node.accept(
+        new SqlBasicVisitor<@Nullable Void>() {
+          @Override
+          public @Nullable Void visit(SqlDynamicParam param) {
+            throw StatementErrors.at(
+                param,
+                SqlState.UNDEFINED_PARAMETER,
+                what + " cannot hold a parameter; write the value");
+          }
+        });
+  }
+
+  /** A definition that changes the catalog. */
+  public static Command changed(String tag, List<CatalogChange> changes) {
+    return new Command.ChangeCatalog(tag, changes, null);
+  }
+
+  /** A definition that finds nothing to do. */
+  public static Command skipped(String tag, String notice) {
+    return new Command.ChangeCatalog(tag, List.of(), notice + ", skipping");
+  }
+}

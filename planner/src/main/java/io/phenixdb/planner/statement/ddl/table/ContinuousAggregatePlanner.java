@@ -1,0 +1,165 @@
+package io.phenixdb.planner.statement.ddl.table;
+
+import io.phenixdb.parser.ddl.ContinuousRefresh;
+import io.phenixdb.parser.ddl.TierStep;
+import io.phenixdb.planner.plan.physical.RepeatableRows;
+import io.phenixdb.planner.rewrite.time.AdditiveColumns;
+import io.phenixdb.planner.rewrite.time.AggregateQuery;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a materialized view that is being created a continuous aggregate. Used once. */
+public final class ContinuousAggregatePlanner {
+  private final DdlScope scope;
+  private final AggregateQuery query;
+
+  /** Plans for a query with full names; 0A000 for one that cannot be kept up bucket by bucket. */
+  public ContinuousAggregatePlanner(DdlScope scope, String sql) {
+    this.scope = scope;
+    this.query = new AggregateQuery(sql, scope.catalog());
+  }
+
+  /** Adds the hidden columns, and what the view follows. */
+  public void plan(TableDraft draft, ContinuousRefresh refresh) {
+    requireRepeatable();
+    List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
+    for (int i = draft.columns.size(); i < additive.size(); i++) {
+      DataType type = type(StoredSql.expression(Objects.requireNonNull(additive.get(i).part())));
+      draft.columns.add(
+          new ColumnDefinition(
+              draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1,
+              "$part" + i,
+              type,
+              true,
+              null,
+              IdentityKind.NONE,
+              0,
+              null));
+    }
+    ContinuousAggregate.Age every = length(refresh.every());
+    if (every != null && (every.months() != 0 || every.micros() == 0)) {
+      throw StatementErrors.at(
+          refresh.every(),
+          SqlState.INVALID_ARGUMENT,
+          "EVERY takes an interval of days, hours, minutes or seconds that is longer than 0");
+    }
+    ContinuousAggregate continuous =
+        new ContinuousAggregate(
+            scope.newId(),
+            draft.columns.get(query.bucketOrdinal()).id(),
+            query.sources(),
+            additive,
+            every == null ? 0 : every.micros(),
+            length(refresh.finalAfter()));
+    if (continuous.finalAfter() != null) {
+      TableDefinition source =
+          Objects.requireNonNull(scope.catalog().table(continuous.timed().tableId()));
+      requireRetentionByTime(refresh, source, continuous.timed());
+    }
+    draft.continuous = continuous;
+  }
+
+  /** A continuous aggregate whose query has other names in it, with the parts of that query. */
+  public static TableDefinition withNewParts(TableDefinition view, DdlScope scope) {
+    ContinuousAggregatePlanner planner =
+        new ContinuousAggregatePlanner(scope, Objects.requireNonNull(view.query()));
+    ContinuousAggregate old = Objects.requireNonNull(view.continuous());
+    TableDraft draft = new TableDraft(view);
+    draft.continuous =
+        new ContinuousAggregate(
+            old.staleTableId(),
+            old.bucketColumnId(),
+            old.sources(),
+            old.additive().isEmpty() ? List.of() : AdditiveColumns.of(planner.query, planner::type),
+            old.everyMicros(),
+            old.finalAfter());
+    return draft.definition();
+  }
+
+  private DataType type(SqlNode aggregate) {
+    SqlNode typed = AdditiveColumns.typeQuery(query, aggregate);
+    return scope.queries().columns(typed).getFirst().type();
+  }
+
+  /** Rows that were computed yesterday must be those that would be computed today. */
+  private void requireRepeatable() {
+    for (SqlCall call : query.calls()) {
+      if (call.getOperator() instanceof SqlFunction function
+          && scope.catalog().functions().stream()
+              .map(FunctionDefinition::name)
+              .anyMatch(name -> name.name().equals(function.getName()))) {
+        throw AggregateQuery.refused(
+            "cannot call " + function.getName() + ", which can be replaced",
+            "write what the function computes");
+      }
+    }
+    for (TableDefinition table : query.tables()) {
+      if (scope.queries().policies(table) != null) {
+        throw AggregateQuery.refused(
+            "cannot read " + table.name() + ", of which row policies hide rows",
+            "create it as a user who sees all of them");
+      }
+    }
+    if (!RepeatableRows.of(scope.queries().query(query.overStoredRows()).plan())) {
+      throw AggregateQuery.refused(
+          "depends on its tables alone, not on the moment, the session's time zone or chance",
+          "name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
+              + " the present to the queries that read it");
+    }
+  }
+
+  /** Refuses a retention (0A000) that the aggregates over a table could not wait for. */
+  public static void requireRetentionByTime(SqlNode place, TableDefinition table, Catalog catalog) {
+    for (TableDefinition view : catalog.continuousAggregates()) {
+      if (view.continuous() instanceof ContinuousAggregate continuous
+          && continuous.finalAfter() != null
+          && continuous.timed().tableId() == table.id()) {
+        requireRetentionByTime(place, table, continuous.timed());
+      }
+    }
+  }
+
+  /** Rows are kept until their buckets are final, which takes both ages to be of one column. */
+  private static void requireRetentionByTime(
+      SqlNode place, TableDefinition table, ContinuousAggregate.Source source) {
+    TieringDefinition tiering = table.tiering();
+    if (tiering != null
+        && tiering.steps().getLast().tier() == null
+        && table.columns().get(tiering.column()).id() != source.timeColumnId()) {
+      throw StatementErrors.unsupported(
+          place,
+          "FINAL AFTER is not supported where " + table.name() + " deletes rows by another column",
+          "make the buckets of the column in its TIERING clause");
+    }
+  }
+
+  private static ContinuousAggregate.@Nullable Age length(@Nullable SqlNode interval) {
+    if (interval == null) {
+      return null;
+    }
+    TieringDefinition.Step age =
+        TieringPlanner.step(new TierStep(interval.getParserPosition(), null, interval));
+    if (age.afterMonths() < 0 || age.afterMicros() < 0) {
+      throw StatementErrors.at(
+          interval, SqlState.INVALID_ARGUMENT, "the interval must not be negative");
+    }
+    return new ContinuousAggregate.Age(age.afterMonths(), age.afterMicros());
+  }
+}

@@ -1,0 +1,142 @@
+package io.phenixdb.planner.statement.ddl.table;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.catalog.embedding.LaterEmbedding;
+import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Immutability;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the expressions of generated columns. They read other columns of their row and nothing
+ * else, so that what was stored stays true.
+ */
+public final class GenerationPlanner {
+  private final DdlScope scope;
+
+  /** Plans with the catalog and the names of a statement. */
+  public GenerationPlanner(DdlScope scope) {
+    this.scope = scope;
+  }
+
+  /**
+   * The canonical text of an expression, without the table's own name before columns.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 0A000 for a subquery, 42P02 for a parameter
+   */
+  static String text(SqlNode expression, String tableName) {
+    DdlScope.requireNoParameters(expression, "a generated column");
+    expression.accept(new NoSubquery());
+    return CanonicalText.of(
+        Objects.requireNonNull(expression.accept(new UnqualifiedColumns(tableName))));
+  }
+
+  /**
+   * Checks the generated columns of a table whose columns and constraints are complete.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42P17 for what a generated column cannot
+   *     read, 42804 for an expression of another type
+   */
+  public void check(SqlNode place, TableDefinition table) {
+    for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
+      ColumnDefinition column = table.columns().get(ordinal);
+      if (column.generationSql() != null && SystemVersioning.words(table, column) == null) {
+        check(place, table, column, expression(table, column.generationSql()));
+      }
+    }
+  }
+
+  private void check(
+      SqlNode place, TableDefinition table, ColumnDefinition column, Expression expression) {
+    if (!KeyTypes.areAssignable(expression.type(), column.type())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          "column \""
+              + column.name()
+              + "\" is "
+              + column.type()
+              + " but its expression is "
+              + expression.type(),
+          "write a CAST");
+    }
+    if (!Immutability.isImmutable(expression)) {
+      throw invalid(
+          place,
+          column,
+          "its expression depends on more than the row: on the moment, the session or chance");
+    }
+    int later = laterCalls(StoredSql.expression(Objects.requireNonNull(column.generationSql())));
+    boolean whole =
+        LaterEmbedding.textOf(column) != null
+            && expression instanceof Expression.Call call
+            && call.function() == SearchFunction.EMBED_LATER;
+    if (later > (whole ? 1 : 0)) {
+      throw invalid(place, column, "EMBED_LATER(text) must be all that a column is generated as");
+    }
+    Set<Integer> read = ColumnPositions.of(expression);
+    for (int other : read) {
+      if (table.columns().get(other).isGenerated()) {
+        throw invalid(
+            place, column, "it reads the generated column " + table.columns().get(other).name());
+      }
+    }
+  }
+
+  private static int laterCalls(@Nullable SqlNode node) {
+    return switch (node) {
+      case SqlCall call ->
+          (call.getOperator().getName().equalsIgnoreCase(LaterEmbedding.FUNCTION) ? 1 : 0)
+              + call.getOperandList().stream().mapToInt(GenerationPlanner::laterCalls).sum();
+      case SqlNodeList list -> list.stream().mapToInt(GenerationPlanner::laterCalls).sum();
+      case null, default -> 0;
+    };
+  }
+
+  private static RuntimeException invalid(SqlNode place, ColumnDefinition column, String why) {
+    return StatementErrors.at(
+        place, SqlState.INVALID_OBJECT_DEFINITION, what(column) + " is not possible: " + why);
+  }
+
+  private static String what(ColumnDefinition column) {
+    return column.isHidden()
+        ? "an index over " + column.title()
+        : "the generated column " + column.name();
+  }
+
+  /** An expression over a table's columns, in its own type. */
+  public Expression expression(TableDefinition table, String sql) {
+    return scope
+        .queries()
+        .expression(StoredExpression.of(table.id(), sql), table, table.name().name());
+  }
+
+  private static final class NoSubquery extends SqlBasicVisitor<@Nullable Void> {
+    @Override
+    public @Nullable Void visit(SqlCall call) {
+      if (call.getKind().belongsTo(SqlKind.QUERY)) {
+        throw StatementErrors.unsupported(
+            call, "a generated column cannot hold a subquery", "read columns of the row alone");
+      }
+      return super.visit(call);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.phenixdb.planner.statement.ddl.table;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The views that stand for the partitions of a table. Stateless. */
+public final class PartitionViews {
+  private PartitionViews() {}
+
+  /** The view of a partition: it has the columns that the table has at any time. */
+  public static ViewDefinition of(
+      TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
+    String query =
+        "SELECT * FROM %s WHERE %s"
+            .formatted(
+                ObjectText.name(table.name()),
+                new PartitionConditions(table).within(partition.viewId()));
+    return new ViewDefinition(
+        partition.viewId(),
+        name,
+        CanonicalText.of(StoredSql.query(query)),
+        List.of(),
+        false,
+        ViewDefinition.CheckOption.LOCAL,
+        false);
+  }
+
+  /** The changes that bring the views of a table's partitions up to date with the table. */
+  public static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
+    List<CatalogChange> changes = new ArrayList<>();
+    for (Partitioning.Partition partition :
+        Objects.requireNonNull(table.partitioning()).all().toList()) {
+      if (catalog.view(partition.viewId()) instanceof ViewDefinition old) {
+        ViewDefinition view = of(table, partition, old.name());
+        if (!view.equals(old)) {
+          changes.add(new CatalogChange.CreateView(view, true));
+        }
+      }
+    }
+    return changes;
+  }
+}

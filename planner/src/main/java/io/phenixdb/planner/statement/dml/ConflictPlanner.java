@@ -1,0 +1,226 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.dml.Assignment;
+import io.phenixdb.parser.dml.ConflictClause;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.RowPolicy.Command;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans ON CONFLICT: which key it is about, and the new row over the existing and the proposed one.
+ */
+final class ConflictPlanner {
+  private static final String EXCLUDED = "excluded";
+  private static final int HIDDEN_COLUMNS = HiddenColumns.PSEUDO_COLUMNS.size();
+
+  private final StatementScope scope;
+  private final TargetTable target;
+
+  ConflictPlanner(StatementScope scope, TargetTable target) {
+    this.scope = scope;
+    this.target = target;
+  }
+
+  ModifyPlan.OnConflict plan(ConflictClause clause) {
+    int key = strictest(key(clause));
+    if (target.partition() instanceof ViewDefinition partition) {
+      AccessCheck access = new AccessCheck(scope.context());
+      access.require(Privilege.SELECT, partition);
+      access.require(clause.isDoNothing() ? Privilege.INSERT : Privilege.UPDATE, partition);
+    }
+    if (key < 0
+        && scope.context().catalog().indexesOf(target.definition().id()).stream()
+            .anyMatch(index -> index.constraint() != null)) {
+      throw StatementErrors.unsupported(
+          clause,
+          "ON CONFLICT does not support exclusion constraints and deferrable keys",
+          "name the columns of another key");
+    }
+    if (clause.isDoNothing()) {
+      return new ModifyPlan.OnConflict(key, null, List.of(), null, null);
+    }
+    if (key < 0) {
+      throw StatementErrors.at(
+          clause,
+          SqlState.SYNTAX_ERROR,
+          "ON CONFLICT DO UPDATE needs the columns of a key, as in ON CONFLICT (id)");
+    }
+    int width = target.columnCount();
+    List<SqlNode> items = new ArrayList<>();
+    List<Integer> ordinals = new ArrayList<>();
+    for (SqlNode node : clause.assignments()) {
+      Assignment assignment = (Assignment) node;
+      int ordinal = target.ordinal(assignment.column());
+      if (assignment.value().getKind() == SqlKind.DEFAULT) {
+        throw StatementErrors.at(
+            node, SqlState.FEATURE_NOT_SUPPORTED, "SET column = DEFAULT is not supported here");
+      }
+      target.requireWritable(ordinal, node);
+      ordinals.add(ordinal);
+      items.add(Assigned.to(target.definition().columns().get(ordinal).type(), assignment.value()));
+    }
+    SqlNode where = clause.where();
+    if (where != null) {
+      items.add(where);
+    }
+    IntUnaryOperator position = index -> index < width ? index : index - HIDDEN_COLUMNS;
+    List<Expression> planned =
+        ColumnPositions.moved(scope.scalars(items, bothRows()).expressions(), position);
+    List<Expression> row = new ArrayList<>();
+    for (int i = 0; i < width; i++) {
+      int assigned = ordinals.indexOf(i);
+      row.add(
+          assigned >= 0
+              ? planned.get(assigned)
+              : new Expression.Column(i, target.definition().columns().get(i).type()));
+    }
+
+    GeneratedColumns generated = target.generated(scope);
+
+    return new ModifyPlan.OnConflict(
+        key,
+        generated.computed(row, generated.affectedBy(ordinals)),
+        ordinals,
+        where == null ? null : planned.getLast(),
+        reachable());
+  }
+
+  /**
+   * What an existing row must satisfy to be updated: the row policies, and the bound of a
+   * partition.
+   */
+  private @Nullable Expression reachable() {
+    List<Expression> all = new ArrayList<>();
+    if (target.policies(scope) instanceof RowConditions policies) {
+      all.add(target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));
+    }
+    if (target.partition() instanceof ViewDefinition partition) {
+      all.add(new PartitionChecks(target.definition(), scope).within(partition).condition());
+    }
+    return all.stream()
+        .reduce((a, b) -> new Expression.Call(LogicOperator.AND, List.of(a, b), DataType.BOOLEAN))
+        .orElse(null);
+  }
+
+  private SqlNode bothRows() {
+    SqlParserPos position = SqlParserPos.ZERO;
+    return new SqlJoin(
+        position,
+        StatementScope.source(target.name(), target.alias()),
+        SqlLiteral.createBoolean(false, position),
+        JoinType.CROSS.symbol(position),
+        StatementScope.source(target.name(), EXCLUDED),
+        JoinConditionType.NONE.symbol(position),
+        null);
+  }
+
+  /** The position of a key's companion, which finds all of its conflicts, or else of the key. */
+  private int strictest(int key) {
+    List<KeyDefinition> keys = target.definition().keys();
+    return key < 0
+        ? key
+        : IntStream.range(0, keys.size())
+            .filter(i -> keys.get(i).companion() && keys.get(i).name().equals(keys.get(key).name()))
+            .findFirst()
+            .orElse(key);
+  }
+
+  private int key(ConflictClause clause) {
+    List<KeyDefinition> keys = target.definition().keys();
+    SqlIdentifier constraint = clause.constraint();
+    if (constraint != null) {
+      for (int i = 0; i < keys.size(); i++) {
+        if (keys.get(i).name().equals(constraint.getSimple())) {
+          return i;
+        }
+      }
+      throw StatementErrors.at(
+          constraint,
+          SqlState.UNDEFINED_OBJECT,
+          "table "
+              + target.definition().name().name()
+              + " has no unique constraint "
+              + constraint.getSimple());
+    }
+    if (clause.columns() == null) {
+      return -1;
+    }
+    Set<Integer> wanted = new HashSet<>();
+    for (SqlNode column : clause.columns()) {
+      wanted.add(
+          column instanceof SqlIdentifier name
+              ? target.ordinal(name)
+              : kept(column, ColumnDefinition.INDEX_EXPRESSION));
+    }
+    SqlNode condition = clause.indexCondition();
+    Set<Integer> partial = new HashSet<>(wanted);
+    if (condition != null) {
+      partial.add(kept(condition, ColumnDefinition.INDEX_CONDITION));
+    } else if (target.partition() instanceof ViewDefinition partition) {
+      partial.add(
+          kept(
+              StoredSql.expression(
+                  new PartitionConditions(target.definition()).within(partition.id())),
+              ColumnDefinition.INDEX_CONDITION));
+    }
+    for (int i = 0; i < keys.size(); i++) {
+      Set<Integer> columns = Set.copyOf(keys.get(i).columns());
+      if (columns.equals(wanted) || columns.equals(partial)) {
+        return i;
+      }
+    }
+    throw StatementErrors.at(
+        clause.columns(),
+        SqlState.INVALID_COLUMN_REFERENCE,
+        "there is no primary key or unique constraint on exactly the columns of ON CONFLICT");
+  }
+
+  /** The ordinal of the column that keeps an expression for indexes, or -1. */
+  private int kept(SqlNode expression, String prefix) {
+    SqlNode bare = expression.accept(new UnqualifiedColumns(target.definition().name().name()));
+    String sql = CanonicalText.of(Objects.requireNonNull(bare));
+    List<ColumnDefinition> columns = target.definition().columns();
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).name().startsWith(prefix)
+          && columns.get(i).generationSql() instanceof String kept
+          && scope.areEquivalent(sql, kept, target.definition())) {
+        return i;
+      }
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,268 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.dml.PartAssignment;
+import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.sql.SqlBasicCall;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans INSERT. Rows of VALUES become expressions directly; a query is planned and its columns
+ * converted.
+ */
+final class InsertPlanner {
+
+  private final StatementScope scope;
+  private final InsertStatement statement;
+  private final TargetTable target;
+  private final List<Integer> columns;
+
+  /** The ordinals of the columns that a row has a value other than DEFAULT for. */
+  private final Set<Integer> given = new HashSet<>();
+
+  /** The ordinals of the columns that a row has DEFAULT for. */
+  private final Set<Integer> defaulted = new HashSet<>();
+
+  InsertPlanner(InsertStatement statement, StatementScope scope) {
+    this(
+        statement,
+        TargetTable.of(statement.getTargetTable(), statement.alias(), scope, Privilege.INSERT),
+        scope);
+  }
+
+  InsertPlanner(InsertStatement statement, TargetTable target, StatementScope scope) {
+    this.scope = scope;
+    this.statement = statement;
+    this.target = target;
+    if (target.view() != null && statement.conflict() != null) {
+      throw StatementErrors.unsupported(
+          statement.conflict(),
+          "ON CONFLICT is not supported for a view",
+          "insert into the table " + target.definition().name());
+    }
+    this.columns = targetColumns();
+  }
+
+  PlannedStatement.Modification plan() {
+
+    PhysicalPlan input = target.generated(scope).computed(input(), 0);
+    ReturningClause returning = ReturningClause.of(statement.returning(), target, scope);
+    ModifyPlan.OnConflict conflict =
+        statement.conflict() == null
+            ? null
+            : new ConflictPlanner(scope, target).plan(statement.conflict());
+
+    List<Integer> identities = new ArrayList<>();
+    for (int ordinal : columns) {
+      if (isIdentity(ordinal) && !target.isOverridden(ordinal, statement.overriding())) {
+        identities.add(ordinal);
+      }
+    }
+    boolean readable = conflict != null || !returning.expressions().isEmpty();
+    List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
+    checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.INSERT_POLICY, readable));
+    if (conflict != null && conflict.update() != null) {
+      checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
+    }
+
+    ModifyPlan.Insert plan =
+        new ModifyPlan.Insert(
+            target.definition(),
+            target.partitionId(),
+            input,
+            conflict,
+            identities,
+            checks,
+            returning.expressions(),
+            returning.planColumns(),
+            input.notes(),
+            ForeignChanges.insert(target, given, defaulted, scope));
+    return returning.modification(plan, target, scope);
+  }
+
+  private List<Integer> targetColumns() {
+    SqlNodeList named = statement.getTargetColumnList();
+    List<Integer> ordinals = new ArrayList<>();
+    if (statement.isDefaultValues()) {
+      return ordinals;
+    }
+    if (named == null || named.isEmpty()) {
+      return target.ordinals(statement);
+    }
+    Set<Integer> seen = new HashSet<>();
+    for (SqlNode node : named) {
+      int ordinal = target.ordinal((SqlIdentifier) node);
+      if (!seen.add(ordinal)) {
+        throw StatementErrors.at(
+            node, SqlState.DUPLICATE_COLUMN, "column " + node + " is named twice");
+      }
+      ordinals.add(ordinal);
+    }
+    return ordinals;
+  }
+
+  /** The rows to insert, with a value for each column of the table. */
+  PhysicalPlan input() {
+    if (statement.isDefaultValues()) {
+      return values(List.of(fullRow(List.of())));
+    }
+    SqlNode source = statement.getSource();
+    if (source.getKind() == SqlKind.VALUES && source instanceof SqlBasicCall rows) {
+      if (rows.operandCount() == 1 && SetFunctions.areCalledIn(rows)) {
+        SqlNodeList items =
+            SqlNodeList.of(rows.getParserPosition(), rows.<SqlCall>operand(0).getOperandList());
+        return query(Selects.of(rows.getParserPosition(), items, null, null));
+      }
+      PhysicalPlan direct = rows(rows);
+      if (direct != null) {
+        return direct;
+      }
+    }
+    return query(source);
+  }
+
+  private @Nullable PhysicalPlan rows(SqlBasicCall rows) {
+    ScalarList scalars = new ScalarList(scope);
+    List<List<Integer>> slots = new ArrayList<>();
+    for (SqlNode row : rows.getOperandList()) {
+      List<SqlNode> items =
+          row.getKind() == SqlKind.ROW ? ((SqlCall) row).getOperandList() : List.of(row);
+      checkCount(items.size(), row);
+      List<Integer> rowSlots = new ArrayList<>();
+      for (int i = 0; i < columns.size(); i++) {
+        ColumnDefinition column = target.definition().columns().get(columns.get(i));
+        if (i >= items.size() || items.get(i).getKind() == SqlKind.DEFAULT) {
+          rowSlots.add(scalars.add(target.defaultValue(columns.get(i), scope)));
+          defaulted.add(columns.get(i));
+        } else {
+          target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
+          rowSlots.add(scalars.add(items.get(i), column.type()));
+          given.add(columns.get(i));
+        }
+      }
+      slots.add(rowSlots);
+    }
+    List<Expression> expressions = scalars.expressions();
+    if (expressions == null) {
+      return null;
+    }
+    List<List<Expression>> full = new ArrayList<>();
+    for (List<Integer> rowSlots : slots) {
+      full.add(fullRow(rowSlots.stream().map(expressions::get).toList()));
+    }
+    return values(full);
+  }
+
+  private boolean isIdentity(int ordinal) {
+    return target.definition().columns().get(ordinal).identity() != IdentityKind.NONE;
+  }
+
+  /** A row may give fewer values than the table has columns when the text names no columns. */
+  private void checkCount(int given, SqlNode row) {
+    boolean named = statement.getTargetColumnList() != null;
+    if (given > columns.size() || (named && given != columns.size())) {
+      throw StatementErrors.at(
+          row,
+          SqlState.SYNTAX_ERROR,
+          "INSERT names " + columns.size() + " columns, but gives " + given + " values");
+    }
+  }
+
+  /** All columns of the table in order: the given ones, defaults for the rest. */
+  private List<Expression> fullRow(List<Expression> given) {
+    List<Expression> row = new ArrayList<>();
+    for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
+      int position = columns.indexOf(ordinal);
+      row.add(
+          position >= 0
+                  && position < given.size()
+                  && !target.isOverridden(ordinal, statement.overriding())
+              ? given.get(position)
+              : target.defaultValue(ordinal, scope));
+    }
+    return row;
+  }
+
+  private PhysicalPlan values(List<List<Expression>> rows) {
+    return new PhysicalPlan.Values(
+        rows, tableColumns(), new PlanNotes(rows.size(), rows.size(), List.of()));
+  }
+
+  private List<PlanColumn> tableColumns() {
+    return target.definition().columns().stream()
+        .map(column -> new PlanColumn(column.name(), column.type(), column.nullable()))
+        .toList();
+  }
+
+  /** A query whose assignments to parts of columns know the types of these columns. */
+  private SqlNode withTypedParts(SqlNode source) {
+    if (!(source instanceof SqlSelect select)
+        || select.getSelectList().size() != columns.size()
+        || select.getSelectList().stream().allMatch(item -> PartAssignment.of(item) == null)) {
+      return source;
+    }
+    SqlNodeList items = new SqlNodeList(source.getParserPosition());
+    for (int i = 0; i < columns.size(); i++) {
+      items.add(
+          Assigned.to(
+              target.definition().columns().get(columns.get(i)).type(),
+              select.getSelectList().get(i)));
+    }
+    SqlSelect typed = SqlNode.clone(select);
+    typed.setSelectList(items);
+    return typed;
+  }
+
+  private PhysicalPlan query(SqlNode source) {
+    given.addAll(columns);
+    PhysicalPlan plan =
+        scope
+            .query(
+                withTypedParts(source),
+                columns.stream()
+                    .map(ordinal -> target.definition().columns().get(ordinal).type())
+                    .toList())
+            .plan();
+    checkCount(plan.columns().size(), source);
+    List<Expression> row = new ArrayList<>();
+    for (int i = 0; i < plan.columns().size(); i++) {
+      target.requireInsertable(columns.get(i), statement.overriding(), source);
+      row.add(new Expression.Column(i, plan.columns().get(i).type()));
+    }
+    return new PhysicalPlan.Project(plan, typed(fullRow(row)), tableColumns(), plan.notes());
+  }
+
+  /** The expressions in exactly the columns' types. */
+  private List<Expression> typed(List<Expression> row) {
+    List<Expression> typed = new ArrayList<>();
+    for (int i = 0; i < row.size(); i++) {
+      ColumnDefinition column = target.definition().columns().get(i);
+      typed.add(ScalarList.cast(row.get(i), column.type()));
+    }
+    return typed;
+  }
+}

@@ -1,0 +1,372 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.dml.Assignment;
+import io.phenixdb.parser.dml.MergeAction;
+import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Preferring;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.RowPolicy.Command;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.sql.JoinConditionType;
+import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlCase;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans MERGE as a query over {@code source LEFT JOIN target}: the number of the action, the row
+ * id, and the row that the action writes, each a CASE over the actions in their order.
+ */
+final class MergePlanner {
+  private static final SqlParserPos POSITION = SqlParserPos.ZERO;
+  private static final int NONE = 0;
+  private static final int INSERT = 1;
+  private static final int UPDATE = 2;
+  private static final int DELETE = 3;
+  private static final int REFUSED = 4;
+  private static final int REMAINDER = 5;
+  private static final String MAY_UPDATE = "$may_update";
+  private static final String MAY_DELETE = "$may_delete";
+
+  private final StatementScope scope;
+  private final MergeStatement.Clauses clauses;
+  private final TargetTable target;
+  private final @Nullable RowConditions policies;
+
+  /** Tells that no table which inherits the target has a match either; null without such tables. */
+  private final @Nullable SqlNode unmatched;
+
+  MergePlanner(MergeStatement statement, StatementScope scope) {
+    this(
+        statement.clauses(),
+        TargetTable.of(statement.clauses().table(), statement.clauses().alias(), scope),
+        null,
+        scope);
+  }
+
+  private MergePlanner(
+      MergeStatement.Clauses clauses,
+      TargetTable target,
+      @Nullable SqlNode unmatched,
+      StatementScope scope) {
+    this.scope = scope;
+    this.clauses = clauses;
+    this.target = target;
+    this.unmatched = unmatched;
+    this.policies = target.policies(scope);
+  }
+
+  /** Plans a statement. The tables that inherit its target take the actions for matched rows. */
+  static PlannedStatement.Modification plan(MergeStatement statement, StatementScope scope) {
+    MergeStatement.Clauses all = statement.clauses();
+    TargetTable parent = TargetTable.of(all.table(), all.alias(), scope);
+    List<TargetTable> heirs = parent.heirs(all.table(), scope);
+    SqlNode unmatched =
+        heirs.isEmpty()
+            ? null
+            : Trees.not(
+                Trees.apply(
+                    SqlStdOperatorTable.EXISTS,
+                    SelectBuilder.select(integer(1))
+                        .from(all.table(), parent.alias())
+                        .where(all.condition())
+                        .build()));
+    SqlNodeList actions =
+        Trees.list(
+            all.actions().stream()
+                .filter(action -> ((MergeAction) action).match() == MergeAction.Match.MATCHED)
+                .toList());
+    MergeStatement.Clauses matched =
+        new MergeStatement.Clauses(
+            all.table(), all.alias(), all.source(), all.condition(), actions, all.returning());
+    return new InheritedChanges(scope)
+        .plan(
+            parent,
+            actions.isEmpty() ? List.of() : heirs,
+            all.returning() != null,
+            target ->
+                new MergePlanner(
+                        target.inherited() == null ? all : matched, target, unmatched, scope)
+                    .plan());
+  }
+
+  PlannedStatement.Modification plan() {
+    List<SqlNode> conditions = new ArrayList<>();
+    List<SqlNode> numbers = new ArrayList<>();
+    List<MergeAction> actions = new ArrayList<>();
+    for (SqlNode node : clauses.actions()) {
+      MergeAction action = (MergeAction) node;
+      actions.add(action);
+      conditions.add(condition(action));
+      numbers.add(number(action));
+    }
+    List<SqlNode> items = new ArrayList<>();
+    items.add(ChangePlanner.named(choose(conditions, numbers, integer(NONE)), "$action"));
+    items.add(ChangePlanner.rowId(target.alias()));
+    Map<Integer, Expression> defaults = new HashMap<>();
+    for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
+      items.add(column(ordinal, actions, conditions));
+    }
+    SqlSelect select = Selects.of(POSITION, new SqlNodeList(items, POSITION), join(), null);
+    PhysicalPlan input = ChangePlanner.typed(scope.query(select).plan(), 2, target);
+    input = target.generated(scope).computed(withDefaults(input, actions, defaults), 2);
+    ReturningClause returning = ReturningClause.of(clauses.returning(), target, scope);
+    List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
+    boolean readable = !returning.expressions().isEmpty();
+    checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.INSERT_POLICY, readable));
+    checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
+    ModifyPlan plan =
+        new ModifyPlan.Merge(
+            target.definition(),
+            input,
+            changes(actions),
+            assigned(actions),
+            checks,
+            returning.expressions(),
+            returning.planColumns(),
+            input.notes());
+    return returning.modification(plan, target, scope);
+  }
+
+  private static Set<TriggerDefinition.Event> changes(List<MergeAction> actions) {
+    Set<TriggerDefinition.Event> events = EnumSet.noneOf(TriggerDefinition.Event.class);
+    for (MergeAction action : actions) {
+      switch (action.kind()) {
+        case INSERT -> events.add(TriggerDefinition.Event.INSERT);
+        case UPDATE -> events.add(TriggerDefinition.Event.UPDATE);
+        case DELETE -> events.add(TriggerDefinition.Event.DELETE);
+        case REMAINDER, NOTHING -> {}
+      }
+    }
+    return events;
+  }
+
+  private List<Integer> assigned(List<MergeAction> actions) {
+    return actions.stream()
+        .filter(action -> action.kind() == MergeAction.Kind.UPDATE)
+        .flatMap(action -> action.assignments().stream())
+        .map(node -> target.ordinal(((Assignment) node).column()))
+        .distinct()
+        .toList();
+  }
+
+  /** Columns that an INSERT action leaves out get their defaults. */
+  private PhysicalPlan withDefaults(
+      PhysicalPlan input, List<MergeAction> actions, Map<Integer, Expression> defaults) {
+    for (MergeAction action : actions) {
+      if (action.kind() == MergeAction.Kind.INSERT) {
+        for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
+          if (insertValue(action, ordinal) == null) {
+            defaults.putIfAbsent(ordinal, target.defaultValue(ordinal, scope));
+          }
+        }
+      }
+    }
+    defaults
+        .values()
+        .removeIf(
+            value -> value instanceof Expression.Constant constant && constant.value() == null);
+    if (defaults.isEmpty()) {
+      return input;
+    }
+    Expression inserts =
+        new Expression.Call(
+            LogicOperator.EQUAL,
+            List.of(
+                ScalarList.cast(
+                    new Expression.Column(0, input.columns().get(0).type()), DataType.BIGINT),
+                new Expression.Constant((long) INSERT, DataType.BIGINT)),
+            DataType.BOOLEAN);
+    List<Expression> row = new ArrayList<>();
+    for (int i = 0; i < input.columns().size(); i++) {
+      Expression own = new Expression.Column(i, input.columns().get(i).type());
+      Expression value = defaults.get(i - 2);
+      row.add(
+          value == null
+              ? own
+              : new Expression.Case(
+                  List.of(inserts), List.of(ScalarList.cast(value, own.type())), own, own.type()));
+    }
+    return new PhysicalPlan.Project(input, row, input.columns(), input.notes());
+  }
+
+  private SqlNode join() {
+    SqlNode aliased = policies == null ? target.shown() : judged(policies);
+    return new SqlJoin(
+        POSITION,
+        clauses.source(),
+        SqlLiteral.createBoolean(false, POSITION),
+        JoinType.LEFT.symbol(POSITION),
+        aliased,
+        JoinConditionType.ON.symbol(POSITION),
+        clauses.condition());
+  }
+
+  /** The target's rows with what row policies let be done to each. */
+  private SqlNode judged(RowConditions conditions) {
+    String name = target.definition().name().name();
+    List<SqlNode> items = new ArrayList<>();
+    target.definition().columns().forEach(column -> items.add(judgedColumn(name, column.name())));
+    items.add(judgedColumn(name, HiddenColumns.ROW_ID));
+    items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.UPDATE)), MAY_UPDATE));
+    items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.DELETE)), MAY_DELETE));
+    SqlSelect select =
+        Selects.of(
+            POSITION,
+            new SqlNodeList(items, POSITION),
+            StatementScope.source(target.definition(), name),
+            null);
+    return ChangePlanner.named(scope.plannedInside(target.definition(), select), target.alias());
+  }
+
+  private static SqlNode judgedColumn(String table, String column) {
+    return ChangePlanner.named(new SqlIdentifier(List.of(table, column), POSITION), column);
+  }
+
+  private SqlNode condition(MergeAction action) {
+    SqlNode rowId = new SqlIdentifier(List.of(target.alias(), HiddenColumns.ROW_ID), POSITION);
+    SqlNode matches =
+        (action.match() == MergeAction.Match.MATCHED
+                ? SqlStdOperatorTable.IS_NOT_NULL
+                : SqlStdOperatorTable.IS_NULL)
+            .createCall(POSITION, rowId);
+    if (unmatched != null && action.match() == MergeAction.Match.NOT_MATCHED) {
+      matches = Trees.and(matches, unmatched);
+    }
+    return action.condition() == null
+        ? matches
+        : SqlStdOperatorTable.AND.createCall(POSITION, matches, in(action, action.condition()));
+  }
+
+  /** An action for a row without a match reads the source, so its names are not ambiguous. */
+  private SqlNode in(MergeAction action, SqlNode expression) {
+    return action.match() == MergeAction.Match.NOT_MATCHED
+        ? Preferring.othersTo(target.alias(), expression)
+        : expression;
+  }
+
+  private SqlNode number(MergeAction action) {
+    return switch (action.kind()) {
+      case NOTHING -> integer(NONE);
+      case INSERT -> integer(INSERT);
+      case REMAINDER -> integer(REMAINDER);
+      case UPDATE -> permitted(MAY_UPDATE, UPDATE);
+      case DELETE -> permitted(MAY_DELETE, DELETE);
+    };
+  }
+
+  /** The number of an action on a row, where row policies let it be done. */
+  private SqlNode permitted(String column, int number) {
+    return policies == null
+        ? integer(number)
+        : choose(
+            List.of(new SqlIdentifier(List.of(target.alias(), column), POSITION)),
+            List.of(integer(number)),
+            integer(REFUSED));
+  }
+
+  private static SqlNode integer(int value) {
+    return SqlLiteral.createExactNumeric(Integer.toString(value), POSITION);
+  }
+
+  private static SqlNode choose(
+      List<SqlNode> conditions, List<SqlNode> results, SqlNode otherwise) {
+    return new SqlCase(
+        POSITION,
+        null,
+        new SqlNodeList(conditions, POSITION),
+        new SqlNodeList(results, POSITION),
+        otherwise);
+  }
+
+  /** The value that a column gets: by the first action whose condition holds, else the old one. */
+  private SqlNode column(int ordinal, List<MergeAction> actions, List<SqlNode> conditions) {
+    DataType type = target.definition().columns().get(ordinal).type();
+    List<SqlNode> results = new ArrayList<>();
+    SqlNode old = new SqlIdentifier(List.of(target.alias(), target.columnName(ordinal)), POSITION);
+    for (MergeAction action : actions) {
+      SqlNode value =
+          switch (action.kind()) {
+            case UPDATE -> updateValue(action, ordinal);
+            case INSERT, REMAINDER -> insertValue(action, ordinal);
+            case DELETE, NOTHING -> null;
+          };
+      boolean isNew = action.match() == MergeAction.Match.NOT_MATCHED;
+      results.add(
+          value != null
+              ? in(action, Assigned.to(type, value))
+              : isNew ? Assigned.to(type, SqlLiteral.createNull(POSITION)) : old);
+    }
+    return ChangePlanner.named(choose(conditions, results, old), "c" + ordinal);
+  }
+
+  private @Nullable SqlNode updateValue(MergeAction action, int ordinal) {
+    for (SqlNode node : action.assignments()) {
+      Assignment assignment = (Assignment) node;
+      if (target.ordinal(assignment.column()) == ordinal) {
+        if (assignment.value().getKind() == SqlKind.DEFAULT) {
+          throw StatementErrors.at(
+              node,
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "SET column = DEFAULT is not supported in MERGE");
+        }
+        target.requireWritable(ordinal, node);
+        return assignment.value();
+      }
+    }
+    return null;
+  }
+
+  private @Nullable SqlNode insertValue(MergeAction action, int ordinal) {
+    int position = -1;
+    SqlNodeList columns = action.columns();
+    if (columns == null) {
+      position = target.ordinals(action).indexOf(ordinal);
+    } else {
+      for (int i = 0; i < columns.size(); i++) {
+        if (target.ordinal((SqlIdentifier) columns.get(i)) == ordinal) {
+          position = i;
+        }
+      }
+    }
+    boolean given = position >= 0 && position < action.values().size();
+    if (!given || action.values().get(position).getKind() == SqlKind.DEFAULT) {
+      return null;
+    }
+    SqlNode value = action.values().get(position);
+    if (action.kind() == MergeAction.Kind.REMAINDER) {
+      target.requireWritable(ordinal, value);
+      return value;
+    }
+    target.requireInsertable(ordinal, action.overriding(), value);
+    return target.isOverridden(ordinal, action.overriding()) ? null : value;
+  }
+}

@@ -1,0 +1,58 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.dml.DeleteStatement;
+import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.parser.dml.RowLock;
+import io.phenixdb.parser.dml.UpdateStatement;
+import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.parser.time.AdvanceConsumer;
+import io.phenixdb.parser.time.DeleteHistory;
+import io.phenixdb.parser.time.InsertHistory;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.rewrite.changes.Consumers;
+import io.phenixdb.planner.statement.query.StatementScope;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Plans statements that change rows. */
+public final class ModificationPlanner {
+  private ModificationPlanner() {}
+
+  /**
+   * The plan of INSERT, UPDATE, DELETE, MERGE or SELECT ... FOR UPDATE, or of a WITH that has one
+   * of them; null for any other statement.
+   */
+  public static PlannedStatement.@Nullable Modification plan(SqlNode node, StatementScope scope) {
+    PlannedStatement.Modification planned = planByKind(node, scope);
+    if (planned != null) {
+      ForeignChanges.requireSupported(planned.plan(), node);
+    }
+    return planned;
+  }
+
+  private static PlannedStatement.@Nullable Modification planByKind(
+      SqlNode node, StatementScope scope) {
+    return switch (node) {
+      case InsertStatement insert -> new InsertPlanner(insert, scope).plan();
+      case UpdateStatement update when update.portion() != null ->
+          new MergePlanner(PortionChanges.update(update, scope), scope).plan();
+      case DeleteStatement delete when delete.portion() != null ->
+          new MergePlanner(PortionChanges.delete(delete, scope), scope).plan();
+      case UpdateStatement update -> new ChangePlanner(scope).update(update);
+      case DeleteStatement delete -> new ChangePlanner(scope).delete(delete);
+      case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
+      case InsertHistory insert -> HistoryInsertion.plan(insert, scope);
+      case AdvanceConsumer advance -> {
+        Consumers consumers = Consumers.of(advance.table(), scope.context());
+        yield consumers.areKept()
+            ? plan(consumers.advance(advance), scope)
+            : null; // a command, which makes their table first
+      }
+      case MergeStatement merge -> MergePlanner.plan(merge, scope);
+      case RowLock lock -> new LockPlanner(scope).plan(lock);
+      case WithStatement with -> new WithPlanner(scope).plan(with);
+      default -> null;
+    };
+  }
+}

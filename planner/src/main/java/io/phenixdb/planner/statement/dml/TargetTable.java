@@ -1,0 +1,421 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.RowPolicy.Command;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table that a statement changes.
+ *
+ * @param alias the name by which expressions qualify its columns
+ * @param view through which it is changed, or null
+ * @param partition the partition that the statement names in place of the table, or the view whose
+ *     INSTEAD OF triggers make the change; else null
+ * @param inherited for a table that is changed because the statement names its ancestor, the name
+ *     of its rows; else null
+ */
+record TargetTable(
+    TableDefinition definition,
+    String alias,
+    @Nullable ViewRows view,
+    @Nullable ViewDefinition partition,
+    @Nullable SqlIdentifier inherited) {
+
+  TargetTable(
+      TableDefinition definition,
+      String alias,
+      @Nullable ViewRows view,
+      @Nullable ViewDefinition partition) {
+    this(definition, alias, view, partition, null);
+  }
+
+  /**
+   * The tables that change with this one because they inherit it. What a command runs as a part of
+   * itself concerns one table.
+   *
+   * @param written its name in the statement
+   */
+  List<TargetTable> heirs(SqlNode written, StatementScope scope) {
+    if (view != null || written instanceof OnlyName || scope.context().internal()) {
+      return List.of();
+    }
+    return new Inheritance(scope.context().catalog())
+        .family(definition).stream()
+            .skip(1)
+            .map(heir -> new TargetTable(heir, alias, null, null, scope.asParent(heir, definition)))
+            .toList();
+  }
+
+  /** The name of a column of the table in {@link #rows}, unless a view is changed. */
+  String columnName(int ordinal) {
+    return inherited == null
+        ? definition.columns().get(ordinal).name()
+        : HiddenColumns.OF_HEIR + ordinal;
+  }
+
+  /**
+   * A table, or that behind a simple view.
+   *
+   * @param privilege that the change needs
+   */
+  static TargetTable of(
+      SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope, Privilege privilege) {
+    CatalogNames names = new CatalogNames(scope.context());
+    ViewDefinition view =
+        node instanceof SqlIdentifier name && names.findTable(name) == null
+            ? names.find(name, scope.context().catalog()::view)
+            : null;
+    if (view == null) {
+      return of(node, alias, scope);
+    }
+    String name = alias == null ? view.name().name() : alias.getSimple();
+    if (scope.context().catalog().partitioned(view.id()) instanceof TableDefinition table) {
+      new AccessCheck(scope.context()).require(privilege, view);
+      return new TargetTable(table, name, null, view);
+    }
+    if (TriggeredViews.isTriggered(view, privilege, scope.context().catalog())) {
+      return TriggeredViews.target(view, name, privilege, scope);
+    }
+    ViewRows rows = new ViewReader(scope, privilege, node).view(view, scope.context(), false);
+    return new TargetTable(rows.table(), name, rows, null);
+  }
+
+  static TargetTable of(SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope) {
+    if (!(node instanceof SqlIdentifier name)) {
+      throw StatementErrors.at(node, SqlState.FEATURE_NOT_SUPPORTED, "only a table can be changed");
+    }
+    CatalogNames names = new CatalogNames(scope.context());
+    TableDefinition definition = names.findTable(name);
+    if (definition == null) {
+      throw unchangeable(name, names, scope.context());
+    }
+    if (definition.query() != null && !scope.context().internal()) {
+      throw StatementErrors.at(
+          node,
+          SqlState.WRONG_OBJECT_TYPE,
+          "the materialized view "
+              + definition.name()
+              + " cannot be changed; REFRESH MATERIALIZED VIEW fills it from its query");
+    }
+    return new TargetTable(
+        definition, alias == null ? CatalogNames.last(name) : alias.getSimple(), null, null);
+  }
+
+  /**
+   * Whether the privilege was checked on a view, a partition or a parent, so that the table's is
+   * not needed.
+   */
+  boolean isAuthorized() {
+    return view != null || partition != null || inherited != null;
+  }
+
+  /** Whether it is a view whose INSTEAD OF triggers make the change. */
+  boolean isTriggeredView() {
+    return partitionId() == definition.id();
+  }
+
+  /** The id of the view of the partition that the statement names, or 0. */
+  long partitionId() {
+    return partition == null ? 0 : partition.id();
+  }
+
+  /** The name of the table, or of the partition that the statement names. */
+  QualifiedName name() {
+    return partition == null ? definition.name() : partition.name();
+  }
+
+  private static DatabaseException unchangeable(
+      SqlIdentifier name, CatalogNames names, PlanningContext context) {
+    String text = CatalogNames.text(name);
+    if (names.find(name, context.catalog()::view) != null) {
+      return StatementErrors.at(
+          name, SqlState.FEATURE_NOT_SUPPORTED, "the view " + text + " cannot be changed");
+    }
+    String schema = name.isSimple() ? context.schema() : name.names.getFirst();
+    return SystemTableDefinitions.find(schema, CatalogNames.last(name)) != null
+            || (name.isSimple()
+                && SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, name.getSimple())
+                    != null)
+        ? StatementErrors.at(
+            name,
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "the system table " + text + " cannot be changed or locked")
+        : StatementErrors.at(
+            name, SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
+  }
+
+  /** The ordinals of the columns that a statement means which names none. */
+  List<Integer> ordinals(SqlNode place) {
+    List<Integer> ordinals = new ArrayList<>();
+    if (view != null) {
+      view.columns()
+          .keySet()
+          .forEach(column ->
+              ordinals.add(ordinal(new SqlIdentifier(column, place.getParserPosition()))));
+      return ordinals;
+    }
+    definition
+        .visibleColumns(partition == null ? definition.id() : partition.id())
+        .forEach(column -> ordinals.add(definition.ordinalOf(column.id())));
+    return ordinals;
+  }
+
+  /** For FROM: the rows that the statement may change. */
+  SqlNode rows(Command command) {
+    if (inherited != null) {
+      return shown();
+    }
+    return view == null
+        ? StatementScope.source(name(), alias, command)
+        : ChangePlanner.named(view.rows(), alias);
+  }
+
+  /** For FROM: any row as the statement sees it. */
+  SqlNode shown() {
+    if (inherited != null) {
+      return ChangePlanner.named(inherited, alias);
+    }
+    return view == null
+        ? StatementScope.source(name(), alias)
+        : ChangePlanner.named(view.shown(), alias);
+  }
+
+  /** The row id in {@link #rows}. */
+  SqlNode rowId() {
+    return view == null
+        ? ChangePlanner.rowId(alias)
+        : ChangePlanner.named(qualified(ViewRows.ROW_ID), "$row");
+  }
+
+  /** A column of the table in {@link #rows}. */
+  SqlNode column(int ordinal) {
+    return view == null
+        ? ChangePlanner.column(this, ordinal)
+        : ChangePlanner.named(qualified(ViewRows.column(ordinal)), "c" + ordinal);
+  }
+
+  private SqlIdentifier qualified(String column) {
+    return new SqlIdentifier(List.of(alias, column), SqlParserPos.ZERO);
+  }
+
+  boolean hasColumn(String name) {
+    return view == null ? definition.columnOrdinal(name) >= 0 : view.columns().containsKey(name);
+  }
+
+  int columnCount() {
+    return definition.columns().size();
+  }
+
+  /** The ordinal of a column that the text names; 42703 when there is none. */
+  int ordinal(SqlIdentifier name) {
+    String column = name.names.get(name.names.size() - 1);
+    if (view != null && view.columns().get(column) instanceof Integer known) {
+      if (known == ViewRows.EXPRESSION) {
+        throw StatementErrors.unsupported(
+            name,
+            "column " + column + " of view " + alias + " is computed and cannot be assigned",
+            null);
+      }
+      return known;
+    }
+    int ordinal = view != null ? -1 : definition.columnOrdinal(column);
+    if (ordinal < 0) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_COLUMN,
+          (view == null ? "table " + definition.name().name() : "view " + alias)
+              + " has no column "
+              + column);
+    }
+    return ordinal;
+  }
+
+  /**
+   * What a column gets that the text gives no value: the next of its sequence, its default, or
+   * NULL.
+   */
+  Expression defaultValue(int ordinal, StatementScope scope) {
+    ColumnDefinition column = definition.columns().get(ordinal);
+    if (SystemVersioning.words(definition, column) != null) {
+      return new Expression.Constant(SystemVersioning.FOREVER, column.type());
+    }
+    if (column.identity() != IdentityKind.NONE) {
+      return new Expression.NextValue(column.sequenceId(), column.type());
+    }
+    TypeDefinition domain = scope.context().catalog().type(column.domainId());
+    String sql =
+        column.defaultSql() == null && domain != null && domain.dimensionsAbove(column.type()) == 0
+            ? domain.defaultSql()
+            : column.defaultSql();
+    if (sql == null) {
+      return new Expression.Constant(null, column.type());
+    }
+    SqlNode converted =
+        StoredExpression.of(
+            column.defaultSql() == null ? column.domainId() : definition.id(),
+            sql,
+            tree -> Assigned.to(column.type(), tree));
+    return scope.defaultValue(converted, definition);
+  }
+
+  /** The columns whose values the others give. */
+  GeneratedColumns generated(StatementScope scope) {
+    return new GeneratedColumns(scope.generated(definition));
+  }
+
+  /** Refuses a value for a generated column (428C9). */
+  void requireWritable(int ordinal, SqlNode place) {
+    ColumnDefinition column = definition.columns().get(ordinal);
+    if (column.isGenerated()) {
+      throw StatementErrors.at(
+          place,
+          SqlState.GENERATED_ALWAYS,
+          "column " + column.name() + " is generated from other columns: leave it out");
+    }
+  }
+
+  /** What new rows must satisfy. */
+  List<ModifyPlan.Check> checks(StatementScope scope) {
+    return checks(scope, _ -> true, false);
+  }
+
+  /**
+   * The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them.
+   */
+  List<ModifyPlan.Check> checksOfUpdate(StatementScope scope, Set<Integer> assigned) {
+    return checks(scope, assigned::contains, scope.context().internal());
+  }
+
+  /**
+   * The checks of rows.
+   *
+   * @param written tells the ordinals of the columns whose domains are checked
+   * @param stored whether NOT VALID constraints are left out
+   */
+  private List<ModifyPlan.Check> checks(
+      StatementScope scope, IntPredicate written, boolean stored) {
+    List<ModifyPlan.Check> checks = new ArrayList<>();
+    for (int ordinal = 0; ordinal < columnCount(); ordinal++) {
+      ColumnDefinition column = definition.columns().get(ordinal);
+      if (written.test(ordinal) && column.hasDomain()) {
+        checks.add(
+            new ModifyPlan.Check(
+                column.name(),
+                condition(DomainValue.of(column, stored), scope),
+                ModifyPlan.Check.Rule.DOMAIN));
+      }
+    }
+    for (CheckDefinition check : definition.checks()) {
+      if (!stored || !check.notValid()) {
+        checks.add(
+            new ModifyPlan.Check(
+                check.name(),
+                condition(StoredExpression.of(definition.id(), check.sql()), scope),
+                ModifyPlan.Check.Rule.CONSTRAINT));
+      }
+    }
+    if (definition.partitioning() != null) {
+      checks.addAll(new PartitionChecks(definition, scope).of(partition, stored));
+    }
+    if (view != null && !view.checks().isEmpty()) {
+      List<SqlNode> conditions = new ArrayList<>();
+      view.checks().forEach(check -> conditions.add(qualified(check)));
+      scope
+          .scalars(conditions, ChangePlanner.named(view.checked(), alias))
+          .expressions()
+          .forEach(condition ->
+              checks.add(
+                  new ModifyPlan.Check(alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
+    }
+    return checks;
+  }
+
+  /** The conditions of row policies that are in force for it, or null. */
+  @Nullable RowConditions policies(StatementScope scope) {
+    // A materialized view is written by its refresh alone, and its policies are for readers.
+    return view == null && definition.query() == null ? scope.policies(definition) : null;
+  }
+
+  /** A policy or a constraint over the table's columns. */
+  Expression condition(SqlNode stored, StatementScope scope) {
+    return scope.storedExpression(stored, definition);
+  }
+
+  /**
+   * What row policies demand of new rows.
+   *
+   * @param readable whether the statement shows them, so that they must be rows to SELECT too
+   */
+  List<ModifyPlan.Check> policyChecks(
+      StatementScope scope, ModifyPlan.Check.Rule rule, boolean readable) {
+    RowConditions conditions = policies(scope);
+    if (conditions == null) {
+      return List.of();
+    }
+    Command command = rule == ModifyPlan.Check.Rule.INSERT_POLICY ? Command.INSERT : Command.UPDATE;
+    List<ModifyPlan.Check> checks = new ArrayList<>();
+    checks.add(check(conditions.writable(command), rule, scope));
+    if (readable) {
+      checks.add(check(conditions.reachable(Set.of(Command.SELECT)), rule, scope));
+    }
+    return checks;
+  }
+
+  private ModifyPlan.Check check(
+      SqlNode condition, ModifyPlan.Check.Rule rule, StatementScope scope) {
+    return new ModifyPlan.Check("row policies", condition(condition, scope), rule);
+  }
+
+  /** Raises an error unless an INSERT may give a column a value. */
+  void requireInsertable(int ordinal, InsertStatement.Overriding overriding, SqlNode value) {
+    requireWritable(ordinal, value);
+    ColumnDefinition column = definition.columns().get(ordinal);
+    if (overriding == InsertStatement.Overriding.NONE && column.identity() == IdentityKind.ALWAYS) {
+      throw StatementErrors.at(
+          value,
+          SqlState.GENERATED_ALWAYS,
+          "column "
+              + column.name()
+              + " is GENERATED ALWAYS: leave it out, or write OVERRIDING SYSTEM VALUE");
+    }
+  }
+
+  /** Whether the value that an INSERT gives a column does not count. */
+  boolean isOverridden(int ordinal, InsertStatement.Overriding overriding) {
+    return overriding == InsertStatement.Overriding.USER_VALUE
+        && definition.columns().get(ordinal).identity() != IdentityKind.NONE;
+  }
+}

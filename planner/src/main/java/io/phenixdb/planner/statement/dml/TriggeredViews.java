@@ -1,0 +1,98 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.parser.SqlParserPos;
+
+/**
+ * Views that INSTEAD OF triggers change. Such a view is planned as a table without constraints that
+ * has the view's id, name and columns. Stateless.
+ */
+final class TriggeredViews {
+  private static final String ALIAS = "$view";
+
+  private TriggeredViews() {}
+
+  /** Whether a trigger runs instead of the change that needs a privilege. */
+  static boolean isTriggered(ViewDefinition view, Privilege privilege, Catalog catalog) {
+    TriggerDefinition.Event event = TriggerDefinition.Event.valueOf(privilege.name());
+    return catalog.triggersOf(view.id()).stream()
+        .anyMatch(trigger -> trigger.eachRow() && trigger.events().contains(event));
+  }
+
+  /** The view as the target of a statement; 42501 without the privilege on it. */
+  static TargetTable target(
+      ViewDefinition view, String alias, Privilege privilege, StatementScope scope) {
+    new AccessCheck(scope.context()).require(privilege, view);
+    List<ResultColumn> columns = columns(view, scope);
+    List<ColumnDefinition> stored = new ArrayList<>();
+    Map<String, Integer> ordinals = new LinkedHashMap<>();
+    List<SqlNode> items = new ArrayList<>();
+    items.add(Trees.as(Trees.nullOf(DataType.BIGINT), ViewRows.ROW_ID));
+    for (ResultColumn column : columns) {
+      int ordinal = ordinals.size();
+      ordinals.put(column.label(), ordinal);
+      stored.add(
+          new ColumnDefinition(
+              ordinal + 1, column.label(), column.type(), true, null, IdentityKind.NONE, 0, null));
+      items.add(Trees.as(Trees.name(ALIAS, column.label()), column.label()));
+      items.add(Trees.as(Trees.name(ALIAS, column.label()), ViewRows.column(ordinal)));
+    }
+    SqlNode rows =
+        Selects.of(
+            SqlParserPos.ZERO, Trees.list(items), Trees.as(Trees.name(view.name()), ALIAS), null);
+    // RETURNING reads the rows that the triggers return, so only the columns of this matter.
+    SqlIdentifier name = Trees.name(ALIAS);
+    SqlWithItem item =
+        new SqlWithItem(
+            SqlParserPos.ZERO,
+            name,
+            null,
+            name,
+            SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
+    SqlNode shown = scope.reading(item, scope.workingTable(item), columns).query;
+    TableDefinition definition =
+        new TableDefinition(
+            view.id(), view.name(), stored, null, List.of(), List.of(), List.of(), null, null);
+    return new TargetTable(
+        definition,
+        alias,
+        new ViewRows(definition, ordinals, rows, shown, shown, List.of(), scope.context().user()),
+        view);
+  }
+
+  /** The columns of the view, all nullable, found without the privilege to read it. */
+  private static List<ResultColumn> columns(ViewDefinition view, StatementScope scope) {
+    List<ResultColumn> columns = new ArrayList<>();
+    for (ResultColumn column :
+        scope.columns(
+            Selects.all(scope.readingAs(view, StoredSql.query(view.sql()), false, false)))) {
+      String name =
+          columns.size() < view.columnNames().size()
+              ? view.columnNames().get(columns.size())
+              : column.label();
+      columns.add(new ResultColumn(name, column.type(), true, "", "", "", false));
+    }
+    return columns;
+  }
+}

@@ -1,0 +1,252 @@
+package io.phenixdb.planner.statement.dml;
+
+import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a view down to the table that it shows. Whoever changes the table through it needs the
+ * privilege on the view, its owner that on what the view reads, and so on. Used for one statement.
+ */
+final class ViewReader {
+  private static final SqlParserPos ZERO = SqlParserPos.ZERO;
+  private static final String CHECK = "$check";
+
+  private final StatementScope scope;
+  private final Privilege privilege;
+  private final SqlNode place;
+  private int conditions;
+
+  /**
+   * A reader.
+   *
+   * @param privilege that the change needs
+   * @param place of the view's name in the statement
+   */
+  ViewReader(StatementScope scope, Privilege privilege, SqlNode place) {
+    this.scope = scope;
+    this.privilege = privilege;
+    this.place = place;
+  }
+
+  /**
+   * What a view shows.
+   *
+   * @param user in whose name it is changed
+   * @param checked whether a view above it demands that new rows are seen through this one
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 for a view that is not simple, 42501
+   */
+  ViewRows view(ViewDefinition view, PlanningContext user, boolean checked) {
+    SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
+    new AccessCheck(user).require(privilege, view);
+    if (TriggeredViews.isTriggered(view, privilege, user.catalog())) {
+      throw StatementErrors.unsupported(
+          place,
+          "the view cannot be changed: it reads "
+              + view.name().name()
+              + ", which has an INSTEAD OF trigger",
+          "give it an INSTEAD OF trigger of its own");
+    }
+    SqlNode query = StoredSql.query(view.sql());
+    String obstacle = ChangeableQueries.obstacle(query);
+    if (obstacle != null) {
+      throw StatementErrors.at(
+          place,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the view " + view.name().name() + " cannot be changed: " + obstacle,
+          "change the tables that it reads");
+    }
+    PlanningContext owner =
+        view.invoker()
+            ? user
+            : user.withUser(user.catalog().access().owner(object)).withToken(null);
+    boolean own = checked || view.check() != null;
+    boolean below = checked || view.check() == ViewDefinition.CheckOption.CASCADED;
+    ViewRows rows = select(query, view.columnNames(), owner, own, below);
+    return new ViewRows(
+        rows.table(),
+        rows.columns(),
+        scope.readingAs(view, rows.rows(), true, view.barrier()),
+        scope.readingAs(view, rows.shown(), true, false),
+        scope.readingAs(view, rows.checked(), false, false),
+        rows.checks(),
+        rows.user());
+  }
+
+  /** A table or view that a view reads. */
+  private ViewRows relation(SqlIdentifier name, PlanningContext user, boolean checked) {
+    ViewDefinition view = user.find(name.names, user.catalog()::view);
+    TableDefinition whole = view == null ? null : user.catalog().partitioned(view.id());
+    if (whole != null) {
+      requireNoPolicies(whole, user);
+    }
+    if (view != null) {
+      return view(view, user, checked);
+    }
+    TableDefinition table = user.find(name.names, user.catalog()::table);
+    if (table == null || table.query() != null) {
+      throw StatementErrors.at(
+          place,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the view cannot be changed: " + name + " is no table that can be");
+    }
+    new AccessCheck(user).require(privilege, table);
+    if (!(name instanceof OnlyName) && !new Inheritance(user.catalog()).children(table).isEmpty()) {
+      throw StatementErrors.unsupported(
+          place,
+          "the view cannot be changed: other tables inherit " + table.name(),
+          "change the table itself");
+    }
+    requireNoPolicies(table, user);
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    for (int i = 0; i < table.columns().size(); i++) {
+      ColumnDefinition column = table.columns().get(i);
+      if (!column.isHidden()) {
+        columns.put(column.name(), i);
+      }
+    }
+    return new ViewRows(table, columns, name, name, name, List.of(), user.user());
+  }
+
+  private void requireNoPolicies(TableDefinition table, PlanningContext user) {
+    if (RowConditions.of(user, table) != null) {
+      throw StatementErrors.unsupported(
+          place,
+          "the view cannot be changed: row policies of "
+              + table.name().name()
+              + " bind the view's owner",
+          "change the table itself");
+    }
+  }
+
+  /**
+   * A query over one table or view.
+   *
+   * @param names of its columns, or none for its own
+   * @param own whether new rows must satisfy its condition
+   * @param below whether they must satisfy those of the views that it reads
+   */
+  private ViewRows select(
+      SqlNode query, List<String> names, PlanningContext user, boolean own, boolean below) {
+    if (query instanceof SqlOrderBy ordered) {
+      return select(ordered.query, names, user, own, below);
+    }
+    SqlSelect select = (SqlSelect) query;
+    SqlNode from = Objects.requireNonNull(select.getFrom());
+    boolean named = from.getKind() == SqlKind.AS;
+    SqlNode read = named ? ((SqlCall) from).operand(0) : from;
+    SqlIdentifier alias =
+        named
+            ? ((SqlCall) from).operand(1)
+            : new SqlIdentifier(((SqlIdentifier) read).names.getLast(), ZERO);
+    ViewRows lower =
+        read instanceof SqlIdentifier name
+            ? relation(name, user, below)
+            : select(read, List.of(), user, own, below);
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    List<SqlNode> items = items(select, names, lower, alias, columns);
+    List<SqlNode> rows = new ArrayList<>(items);
+    boolean base = lower.rows() instanceof SqlIdentifier && lower.shown() == lower.rows();
+    rows.add(as(of(alias, base ? HiddenColumns.ROW_ID : ViewRows.ROW_ID), ViewRows.ROW_ID));
+    for (int i = 0; i < lower.table().columns().size(); i++) {
+      String column = ViewRows.column(i);
+      String known = base ? lower.table().columns().get(i).name() : column;
+      rows.add(as(of(alias, known), column));
+    }
+    List<SqlNode> tests = new ArrayList<>(items);
+    List<String> checks = new ArrayList<>(lower.checks());
+    checks.forEach(check -> tests.add(of(alias, check)));
+    SqlNode condition = select.getWhere();
+    if (own && condition != null) {
+      String check = CHECK + conditions++;
+      checks.add(check);
+      tests.add(as(condition, check));
+    }
+    return new ViewRows(
+        lower.table(),
+        columns,
+        query(rows, lower.rows(), alias, condition),
+        query(items, lower.shown(), alias, null),
+        query(tests, lower.checked(), alias, null),
+        checks,
+        lower.user());
+  }
+
+  /** The select list without stars; notes what each column is. */
+  private static List<SqlNode> items(
+      SqlSelect select,
+      List<String> names,
+      ViewRows lower,
+      SqlIdentifier alias,
+      Map<String, Integer> columns) {
+    List<SqlNode> all = new ArrayList<>();
+    for (SqlNode item : select.getSelectList()) {
+      if (item instanceof SqlIdentifier star && star.isStar()) {
+        lower.columns().keySet().forEach(column -> all.add(of(alias, column)));
+      } else {
+        all.add(item);
+      }
+    }
+    for (int i = 0; i < all.size(); i++) {
+      SqlNode item = all.get(i);
+      boolean named = item.getKind() == SqlKind.AS;
+      SqlNode value = named ? ((SqlCall) item).operand(0) : item;
+      String own = name(named ? ((SqlCall) item).operand(1) : value);
+      String name = i < names.size() ? names.get(i) : own;
+      Integer ordinal =
+          value instanceof SqlIdentifier column ? lower.columns().get(name(column)) : null;
+      columns.put(
+          name == null ? "?column?" : name, ordinal == null ? ViewRows.EXPRESSION : ordinal);
+      if (name != null) {
+        all.set(i, as(value, name));
+      }
+    }
+    return all;
+  }
+
+  private static @Nullable String name(SqlNode node) {
+    return node instanceof SqlIdentifier name ? name.names.getLast() : null;
+  }
+
+  private static SqlNode query(
+      List<SqlNode> items, SqlNode from, SqlIdentifier alias, @Nullable SqlNode condition) {
+    SqlNode source = SqlStdOperatorTable.AS.createCall(ZERO, from, alias);
+    return Selects.of(ZERO, new SqlNodeList(items, ZERO), source, condition);
+  }
+
+  private static SqlNode of(SqlIdentifier alias, String column) {
+    return new SqlIdentifier(List.of(alias.getSimple(), column), ZERO);
+  }
+
+  private static SqlNode as(SqlNode value, String name) {
+    return SqlStdOperatorTable.AS.createCall(ZERO, value, new SqlIdentifier(name, ZERO));
+  }
+}

@@ -1,0 +1,363 @@
+package io.phenixdb.planner.statement.query;
+
+import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Origin;
+import io.phenixdb.planner.binder.scope.Relations;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.operator.ExpressionBuilder;
+import io.phenixdb.planner.logical.table.BaseTable;
+import io.phenixdb.planner.logical.table.ReadGuard;
+import io.phenixdb.planner.logical.table.Scans;
+import io.phenixdb.planner.logical.table.SystemTableAdapter;
+import io.phenixdb.planner.logical.table.WorkingTable;
+import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.optimizer.adapter.jdbc.ForeignRelation;
+import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.rewrite.time.AggregateQueries;
+import io.phenixdb.planner.statement.definition.Definitions;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables and views of one statement: those of the catalog, and those that the statement has
+ * made for itself. Confined to the statement.
+ */
+final class CatalogRelations implements Relations {
+  private final RelOptCluster cluster;
+  private final ActingUser user;
+  private final Function<SqlNode, BoundQuery> queries;
+  private final GraphSupport graphs;
+  private final QueryPlanning planning;
+  private final ContinuousViews continuous;
+  private final Map<String, Supplier<BoundQuery>> ownTables = new HashMap<>();
+
+  /**
+   * The schema of {@link #ownTables}; null until it is needed. Its name is random, because the
+   * statement's text must not name these tables: some bypass a view's WHERE.
+   */
+  private @Nullable String ownSchema;
+
+  private @Nullable Map<String, RelNode> computedOnce;
+  private int computedOnceCount;
+
+  /**
+   * The relations of a statement.
+   *
+   * @param queries binds a query that sees nothing of the one around it
+   * @param graphs expands the graph patterns, files and change feeds of a query
+   */
+  @SuppressWarnings("NullAway") // the part keeps this and calls it later
+  CatalogRelations(
+      RelOptCluster cluster,
+      ActingUser user,
+      Function<SqlNode, BoundQuery> queries,
+      GraphSupport graphs,
+      QueryPlanning planning) {
+    this.cluster = cluster;
+    this.user = user;
+    this.queries = queries;
+    this.graphs = graphs;
+    this.planning = planning;
+    this.continuous = new ContinuousViews(user, this);
+  }
+
+  @Override
+  public PlanningContext context() {
+    return user.context();
+  }
+
+  @Override
+  public InterpretedCalls interpreted() {
+    return new InterpretedCalls(context(), planning);
+  }
+
+  @Override
+  public SqlNode prepared(SqlNode query) {
+    SqlNode expanded = graphs.rewrite(query, context(), planning);
+    return Calls.anyIn(expanded, PastTable.class::isInstance)
+        ? Objects.requireNonNull(expanded.accept(new PastRows(this)))
+        : expanded;
+  }
+
+  @Override
+  public <T> T in(PlanningContext other, Supplier<T> binding) {
+    return user.as(other, binding);
+  }
+
+  /** The stored definitions, seen from a context. */
+  Definitions definitions(PlanningContext other) {
+    return new Definitions(other, planning);
+  }
+
+  @Override
+  public <T> T describing(Supplier<T> binding) {
+    return user.describing(binding);
+  }
+
+  @Override
+  public @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows) {
+    Map<String, RelNode> queries = computedOnce;
+    if (queries == null || user.isDescribing()) {
+      return null;
+    }
+    String table = name + "$once" + ++computedOnceCount;
+    queries.put(table, rows);
+    RelDataType row = rows.getRowType();
+    return () ->
+        WorkingTable.scan(cluster, table, RelOptUtil.getFieldTypeList(row), row.getFieldNames());
+  }
+
+  /** Binds a query, and adds what must be computed before it to a map by working table. */
+  BoundQuery collecting(Map<String, RelNode> before, Supplier<BoundQuery> binding) {
+    Map<String, RelNode> outer = computedOnce;
+    computedOnce = before;
+    try {
+      return binding.get();
+    } finally {
+      computedOnce = outer;
+    }
+  }
+
+  /** A query that sees nothing of the one around it. */
+  BoundQuery bind(SqlNode query) {
+    return queries.apply(prepared(query));
+  }
+
+  @Override
+  public Named read(SqlIdentifier written, List<RelHint> hints) {
+    /* A connection sees one database, whatever a tool calls it. */
+    List<String> names = written.names.size() == 3 ? written.names.subList(1, 3) : written.names;
+    String schema = names.size() == 2 ? names.getFirst() : "";
+    Supplier<BoundQuery> own =
+        schema.equals(ownSchema)
+            ? ownTables.get(names.getLast())
+            : schema.equals(AggregateQueries.SCHEMA) ? continuous.part(names.getLast()) : null;
+    if (own != null) {
+      return new Named(own.get(), schema, null);
+    }
+    Catalog catalog = context().catalog();
+    Object found =
+        names.size() > 2
+            ? null
+            : new CatalogNames(context())
+                .<Object>find(
+                    written,
+                    name ->
+                        catalog.table(name) instanceof TableDefinition table
+                            ? table
+                            : catalog.view(name) instanceof ViewDefinition view
+                                ? view
+                                : catalog.sequence(name));
+    return switch (found) {
+      case TableDefinition table when table.continuous() != null ->
+          new Named(from(table.name(), continuous.current(table)), table.name().schema(), null);
+      case TableDefinition table
+          when !(written instanceof OnlyName)
+              && !new Inheritance(catalog).children(table).isEmpty() ->
+          new Named(new InheritedRows(this, user).all(table, hints), table.name().schema(), null);
+      case TableDefinition table ->
+          new Named(scan(table, table.name(), user.guard(), hints), table.name().schema(), table);
+      case ViewDefinition view
+          when catalog.partitioned(view.id()) instanceof TableDefinition table ->
+          new Named(
+              scan(table, view.name(), user.guardOfPartition(view), hints),
+              view.name().schema(),
+              table,
+              table.visibleColumns(view.id()).stream().map(ColumnDefinition::name).toList());
+      case ViewDefinition view -> new Named(view(view, user.guard()), view.name().schema(), null);
+      case SequenceDefinition sequence ->
+          new Named(view(position(sequence), user.guard()), sequence.name().schema(), null);
+      case null, default -> systemTable(written, schema);
+    };
+  }
+
+  /** The rows of a base table that a guard lets be seen, under a name. */
+  BoundQuery scan(TableDefinition table, QualifiedName name, ReadGuard guard, List<RelHint> hints) {
+    guard.read(table);
+    LogicalTableScan scan =
+        table.isForeign()
+            ? ForeignRelation.scan(cluster, table, context(), hints)
+            : Scans.of(
+                cluster,
+                List.of(name.schema(), name.name()),
+                new BaseTable(table, context().statistics()),
+                hints);
+    return from(name, guard.visible(table, scan));
+  }
+
+  static BoundQuery from(QualifiedName name, RelNode rows) {
+    return from(name, rows, rows.getRowType().getFieldNames());
+  }
+
+  private static BoundQuery from(QualifiedName name, RelNode rows, List<String> columns) {
+    return new BoundQuery(
+        rows,
+        columns.stream()
+            .map(column ->
+                new BoundQuery.Output(column, new Origin(name.schema(), name.name(), column), null))
+            .toList());
+  }
+
+  /** The query of a view, bound in the name of its owner. */
+  BoundQuery view(ViewDefinition view, ReadGuard guard) {
+    return view(view, StoredSql.query(view.sql()), guard);
+  }
+
+  /** The same with another query in the place of the view's. */
+  BoundQuery view(ViewDefinition view, SqlNode query, ReadGuard guard) {
+    guard.read(view);
+    BoundQuery rows = user.inside(view, () -> bind(query)).renamed(view.columnNames());
+    return from(
+        view.name(), view.barrier() ? new SecurityBarrier(rows.rel()) : rows.rel(), rows.names());
+  }
+
+  /** A sequence read as a table shows its position, as in PostgreSQL. */
+  private static ViewDefinition position(SequenceDefinition sequence) {
+    String sql =
+        "SELECT sequence_value(%d) AS last_value, CAST(0 AS BIGINT) AS log_cnt, sequence_is_called(%d) AS is_called";
+    return new ViewDefinition(
+        sequence.id(), sequence.name(), sql.formatted(sequence.id(), sequence.id()), List.of());
+  }
+
+  /** A name without a schema is looked up in the search path, and then in {@code pg_catalog}. */
+  private Named systemTable(SqlIdentifier name, String schema) {
+    String simple = name.names.getLast();
+    SystemTable table =
+        schema.isEmpty()
+            ? context().find(List.of(simple), found -> systemTable(found.schema(), simple))
+            : systemTable(schema, simple);
+    if (table == null && schema.isEmpty()) {
+      table = systemTable(SystemTableDefinitions.PG_CATALOG, simple);
+    }
+    if (table == null || name.names.size() > 3) {
+      throw StatementErrors.at(
+          name,
+          SqlState.UNDEFINED_TABLE,
+          "relation \"" + String.join(".", name.names) + "\" does not exist");
+    }
+    String found = table.schema();
+    context()
+        .note(names -> {
+          names.use(Reference.toBuiltIn(simple));
+          if (!found.equals(SystemTableDefinitions.PG_CATALOG)) {
+            names.objects.put(name, new QualifiedName(found, simple));
+          }
+        });
+    user.guard().read(table);
+    RelNode scan =
+        Scans.of(
+            cluster, List.of(table.schema(), simple), new SystemTableAdapter(table), List.of());
+    return new Named(from(new QualifiedName(table.schema(), simple), scan), table.schema(), null);
+  }
+
+  private static @Nullable SystemTable systemTable(String schema, String name) {
+    return SystemTableDefinitions.all().stream()
+        .filter(table -> table.schema().equals(schema) && table.name().equals(name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** A name for rows that exist in this statement alone. They are bound for each reference. */
+  SqlIdentifier define(Supplier<BoundQuery> rows) {
+    if (ownSchema == null) {
+      ownSchema = "$" + UUID.randomUUID();
+    }
+    String name = "rows$" + ownTables.size();
+    ownTables.put(name, rows);
+    return new SqlIdentifier(List.of(ownSchema, name), SqlParserPos.ZERO);
+  }
+
+  /** A name for a query that is bound as the present user, even from inside a view. */
+  SqlIdentifier defineAsNow(SqlNode query) {
+    PlanningContext now = context();
+    return define(() -> user.as(now, () -> bind(query)));
+  }
+
+  /** A name for a view with another query, which is read in the name of the view's owner. */
+  SqlIdentifier defineAs(ViewDefinition view, SqlNode query) {
+    return define(() -> view(view, query, user.guard()));
+  }
+
+  /**
+   * The versions of a table's rows that are no longer current, under an alias. Whoever may read the
+   * table may read them, as far as its policies allow.
+   *
+   * @param partition limits the rows, unless it is null
+   */
+  SqlNode history(TableDefinition table, @Nullable ViewDefinition partition, String alias) {
+    ReadGuard guard =
+        user.guardOfParts(
+            table, partition == null ? user.guard() : user.guardOfPartition(partition));
+    TableDefinition past =
+        Objects.requireNonNull(
+            context().catalog().table(Objects.requireNonNull(table.versioning()).historyTableId()));
+    return SqlStdOperatorTable.AS.createCall(
+        SqlParserPos.ZERO,
+        define(() -> scan(past, past.name(), guard, List.of())),
+        new SqlIdentifier(alias, SqlParserPos.ZERO));
+  }
+
+  /** Some rows with exactly the names and types of columns, all of which may be NULL. */
+  RelNode typed(RelNode rows, List<ColumnDefinition> columns) {
+    ExpressionBuilder builder = (ExpressionBuilder) cluster.getRexBuilder();
+    PhenixTypeFactory types = (PhenixTypeFactory) cluster.getTypeFactory();
+    List<RexNode> values = new ArrayList<>();
+    for (RexNode column : builder.identityProjects(rows.getRowType())) {
+      RelDataType type = types.of(columns.get(values.size()).type(), true);
+      boolean same = types.createTypeWithNullability(column.getType(), true).equals(type);
+      values.add(
+          same
+              ? builder.ensureType(type, column, false)
+              : builder.makeCall(type, new ConversionOperator(type, false), List.of(column)));
+    }
+    return LogicalProject.create(
+        rows, List.of(), values, columns.stream().map(ColumnDefinition::name).toList(), Set.of());
+  }
+
+  /** The same as a query. */
+  BoundQuery typed(BoundQuery query, List<ColumnDefinition> columns) {
+    return new BoundQuery(
+        typed(query.rel(), columns),
+        columns.stream().map(column -> new BoundQuery.Output(column.name())).toList());
+  }
+}

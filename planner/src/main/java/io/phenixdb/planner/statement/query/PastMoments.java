@@ -1,0 +1,98 @@
+package io.phenixdb.planner.statement.query;
+
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.call;
+import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.plus;
+import static io.phenixdb.planner.syntax.Trees.text;
+
+import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
+import org.jspecify.annotations.Nullable;
+
+/** The moments that a statement names to tell versions of rows apart. Immutable. */
+public final class PastMoments {
+
+  /** Functions that are called without parentheses, and look like columns until then. */
+  private static final Set<String> NOW =
+      Set.of("current_timestamp", "current_date", "localtimestamp");
+
+  private final @Nullable SqlNode first;
+  private final @Nullable SqlNode last;
+
+  /**
+   * One moment or two, or none.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 0A000 for one that depends on a column
+   */
+  public PastMoments(@Nullable SqlNode first, @Nullable SqlNode last) {
+    this.first = first;
+    this.last = last;
+    requireNoColumns(first);
+    requireNoColumns(last);
+  }
+
+  private static void requireNoColumns(@Nullable SqlNode moment) {
+    if (moment != null) {
+      moment.accept(
+          new SqlBasicVisitor<@Nullable Void>() {
+            @Override
+            public @Nullable Void visit(SqlCall call) {
+              return call.isA(SqlKind.QUERY) ? null : super.visit(call);
+            }
+
+            @Override
+            public @Nullable Void visit(SqlIdentifier name) {
+              if (name.isSimple() && NOW.contains(name.getSimple().toLowerCase(Locale.ROOT))) {
+                return null;
+              }
+              throw StatementErrors.unsupported(
+                  name,
+                  "the moment of FOR SYSTEM_TIME cannot depend on a column: " + name,
+                  "read FOR SYSTEM_TIME ALL, and compare the column with row_start and row_end");
+            }
+          });
+    }
+  }
+
+  /** The first moment as a column has it. */
+  public SqlNode earliest(ColumnDefinition column) {
+    return moment(Objects.requireNonNull(first), column);
+  }
+
+  /** The last moment, or the only one, as a column has it. */
+  public SqlNode latest(ColumnDefinition column) {
+    return last == null ? earliest(column) : moment(last, column);
+  }
+
+  /** A text such as '-10s' counts from now, as in CockroachDB; times without a zone are in UTC. */
+  private static SqlNode moment(SqlNode given, ColumnDefinition column) {
+    boolean ago =
+        given instanceof SqlLiteral literal
+            && literal.getKind() == SqlKind.LITERAL
+            && literal.toValue() instanceof String text
+            && text.startsWith("-");
+    SqlNode moment =
+        ago
+            ? plus(call("now"), cast(given, DataType.INTERVAL))
+            : cast(given, DataType.TIMESTAMP_TZ);
+    // A query of its own is computed once, and its result tells which segments to skip.
+    return select(
+            column.type().equals(DataType.TIMESTAMP_TZ)
+                ? moment
+                : apply(FunctionOperator.AT_TIME_ZONE, moment, text("UTC")))
+        .build();
+  }
+}

@@ -1,0 +1,78 @@
+package io.phenixdb.planner.statement.query;
+
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.logical.table.WorkingTable;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.type.DataType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexInputRef;
+
+/**
+ * Plans a value of a select list whose subqueries read the row, where the row is not that of a
+ * query but one that a modification has at hand. Stateless.
+ */
+final class PerRowValues {
+  private PerRowValues() {}
+
+  /**
+   * One column of some projections, as an expression over the rows below them.
+   *
+   * @param table a name for the working table that holds the row
+   */
+  static Expression of(
+      RelNode projections, int column, String table, Function<RelNode, PhysicalPlan> planning) {
+    RelNode source = projections;
+    while (source instanceof Project project) {
+      source = project.getInput();
+    }
+    RelDataType row = source.getRowType();
+    RelNode all =
+        over(
+            projections,
+            WorkingTable.scan(
+                source.getCluster(), table, RelOptUtil.getFieldTypeList(row), row.getFieldNames()));
+    PhysicalPlan plan =
+        planning.apply(
+            LogicalProject.create(
+                all,
+                List.of(),
+                List.of(RexInputRef.of(column, all.getRowType())),
+                List.of("value"),
+                Set.of()));
+    DataType type = plan.columns().getFirst().type();
+    List<Expression> arguments =
+        new ArrayList<>(
+            List.of(
+                new Expression.ScalarSubquery(plan, type),
+                new Expression.Constant(table.getBytes(StandardCharsets.UTF_8), DataType.VARCHAR)));
+    for (RelDataTypeField field : row.getFieldList()) {
+      DataType own = TypeMapping.expressionType(field.getType());
+      // A row that is being written has no pseudo-columns yet.
+      boolean pseudo = HiddenColumns.PSEUDO_COLUMNS.stream().anyMatch(field.getName()::startsWith);
+      arguments.add(
+          pseudo
+              ? new Expression.Constant(null, own)
+              : new Expression.Column(field.getIndex(), own));
+    }
+    return new Expression.Call(ValueFunction.PER_ROW, arguments, type);
+  }
+
+  private static RelNode over(RelNode projections, RelNode rows) {
+    return projections instanceof Project project
+        ? project.copy(project.getTraitSet(), List.of(over(project.getInput(), rows)))
+        : rows;
+  }
+}

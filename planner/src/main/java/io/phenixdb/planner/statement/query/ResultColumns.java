@@ -1,0 +1,144 @@
+package io.phenixdb.planner.statement.query;
+
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Origin;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.value.ObjectNames;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a result with the tables that they come from. Stateless. */
+final class ResultColumns {
+  /**
+   * What an array of large integers is taken for when it was computed from pg_type and no table of
+   * users.
+   */
+  private static final Origin OBJECT_IDS =
+      new Origin(SystemTableDefinitions.PG_CATALOG, "pg_class", "oid");
+
+  private ResultColumns() {}
+
+  /** A query whose values have the form in which they leave it: objects by their names. */
+  static BoundQuery shown(BoundQuery query, ExpressionBinder binder) {
+    if (query.rel().getRowType().getFieldList().stream()
+        .noneMatch(field -> ObjectNames.isShownAsText(field.getType()))) {
+      return query;
+    }
+    Relation rows = binder.algebra().relation(query.rel());
+    List<RexNode> values =
+        rows.columns().stream()
+            .map(column ->
+                ObjectNames.isShownAsText(column.getType())
+                    ? binder.coercion().convert(column, DataType.VARCHAR)
+                    : column)
+            .toList();
+    return new BoundQuery(binder.algebra().project(rows, values, query.names()), query.columns());
+  }
+
+  /**
+   * The columns of a query.
+   *
+   * @param plan its plan, whose types count, or null
+   */
+  static List<PlannedStatement.ResultColumn> of(
+      BoundQuery query, @Nullable PhysicalPlan plan, Catalog catalog) {
+    List<PlannedStatement.ResultColumn> columns = new ArrayList<>();
+    for (int i = 0; i < query.columns().size(); i++) {
+      RelDataType declared = query.type(i);
+      DataType type =
+          plan != null
+              ? plan.columns().get(i).type()
+              : ObjectNames.isShownAsText(declared)
+                  ? DataType.VARCHAR
+                  : TypeMapping.expressionType(declared);
+      BoundQuery.Output output = query.columns().get(i);
+      if (output.origin() == null
+          && type.equals(DataType.array(DataType.BIGINT))
+          && plan != null
+          && readsOnlyCatalog(plan)) {
+        output = new BoundQuery.Output(output.name(), OBJECT_IDS, null);
+      }
+      columns.add(
+          isVoid(query.rel(), i)
+              ? new PlannedStatement.ResultColumn(
+                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true)
+              : column(output, type, declared.isNullable(), catalog));
+    }
+    return columns;
+  }
+
+  private static PlannedStatement.ResultColumn column(
+      BoundQuery.Output output, DataType type, boolean nullable, Catalog catalog) {
+    Origin origin = output.origin();
+    if (origin == null) {
+      return new PlannedStatement.ResultColumn(output.name(), type, nullable, "", "", "", false);
+    }
+    TableDefinition table = catalog.table(new QualifiedName(origin.schema(), origin.table()));
+    int ordinal = table == null ? -1 : table.columnOrdinal(origin.column());
+    ColumnDefinition column = table == null || ordinal < 0 ? null : table.columns().get(ordinal);
+    /* Expressions are plain texts: the blanks of a CHAR belong to its column. */
+    boolean declared =
+        column != null
+            && (type.kind() == column.type().kind()
+                || (column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR));
+    return new PlannedStatement.ResultColumn(
+        output.name(),
+        column != null && declared ? column.type() : type,
+        nullable,
+        origin.schema(),
+        origin.table(),
+        origin.column(),
+        column != null && column.identity() != IdentityKind.NONE);
+  }
+
+  private static boolean isVoid(RelNode rel, int field) {
+    return switch (rel) {
+      case Project project when project.getProjects().get(field) instanceof RexInputRef below ->
+          isVoid(project.getInput(), below.getIndex());
+      case Project project ->
+          BuiltinOperator.functionOf(project.getProjects().get(field))
+                  instanceof ScalarFunction function
+              && function.isVoid();
+      case Sort sort -> isVoid(sort.getInput(), field);
+      default -> false;
+    };
+  }
+
+  private static boolean readsOnlyCatalog(PhysicalPlan plan) {
+    List<PhysicalPlan> leaves = leaves(plan).toList();
+    return leaves.stream()
+            .noneMatch(leaf ->
+                leaf instanceof PhysicalPlan.SegmentScan || leaf instanceof PhysicalPlan.IndexScan)
+        && leaves.stream()
+            .anyMatch(leaf ->
+                leaf instanceof PhysicalPlan.SystemScan scan && scan.table().equals("pg_type"));
+  }
+
+  private static Stream<PhysicalPlan> leaves(PhysicalPlan plan) {
+    return plan.inputs().isEmpty()
+        ? Stream.of(plan)
+        : plan.inputs().stream().flatMap(ResultColumns::leaves);
+  }
+}

@@ -1,0 +1,538 @@
+package io.phenixdb.planner.statement.query;
+
+import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.binder.expression.TypeResolver;
+import io.phenixdb.planner.binder.query.QueryBinder;
+import io.phenixdb.planner.binder.scope.Algebra;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.value.Coercion;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.ObjectNames;
+import io.phenixdb.planner.binder.value.ParameterTypes;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.ResolvedNames;
+import io.phenixdb.planner.logical.collation.CollationRewriter;
+import io.phenixdb.planner.logical.operator.ExpressionBuilder;
+import io.phenixdb.planner.logical.table.WorkingTable;
+import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.lowering.RelLowering;
+import io.phenixdb.planner.optimizer.adapter.jdbc.Pushdown;
+import io.phenixdb.planner.optimizer.adapter.rpi.KeptVectors;
+import io.phenixdb.planner.optimizer.rule.LazySubqueries;
+import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
+import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.ConstantEvaluation;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the queries and expressions of one statement. Confined to one thread. */
+public final class StatementScope implements QueryPlanning {
+  private final PlanningContext context;
+  private final GraphSupport graphs;
+  private final ConstantEvaluation constants;
+  private final ActingUser user;
+  private final RelOptCluster cluster;
+  private final CatalogRelations relations;
+  private final Coercion coercion;
+  private final QueryBinder binder;
+  private final CollationRewriter collations;
+  private final ParameterTypes parameterTypes = new ParameterTypes();
+  private final GeneratedValues generated = new GeneratedValues(this);
+  private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** What a WITH before the whole statement names; null without one. */
+  private @Nullable SqlNodeList named;
+
+  private int workingTables;
+
+  /** A scope for one statement. */
+  @SuppressWarnings("NullAway") // the parts keep the scope and call it later
+  public StatementScope(
+      PlanningContext context, GraphSupport graphs, ConstantEvaluation constants) {
+    this.context = context;
+    this.graphs = graphs;
+    this.constants = constants;
+    ExpressionBuilder builder = new ExpressionBuilder(new PhenixTypeFactory());
+    this.cluster = Clusters.of(builder);
+    this.collations = new CollationRewriter(builder);
+    this.user = new ActingUser(context, query -> bind(query).rel());
+    this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
+    this.coercion =
+        new Coercion(
+            new Expressions(builder, constants), parameterTypes, () -> user.context().dialect());
+    this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
+  }
+
+  private BoundQuery bind(SqlNode query) {
+    return relations.bind(query);
+  }
+
+  private BoundQuery bindPrepared(SqlNode query) {
+    return binder.bind(query, Scope.root());
+  }
+
+  /** What planning depends on. */
+  public PlanningContext context() {
+    return context;
+  }
+
+  @Override
+  public List<DataType> parameters() {
+    return parameterTypes.list();
+  }
+
+  /** Records the type of a parameter that no query holds. */
+  public void parameter(int index, DataType type) {
+    parameterTypes.decide(index, type);
+  }
+
+  /** What the queries of the statement may read by the names of a WITH; null without one. */
+  @Nullable SqlNodeList named() {
+    return named;
+  }
+
+  void setNamed(@Nullable SqlNodeList items) {
+    this.named = items;
+  }
+
+  /** Lets the queries that are planned from now on use one more name of a WITH. */
+  public void addNamed(SqlWithItem item) {
+    List<SqlNode> items = new ArrayList<>(named == null ? List.of() : named);
+    items.add(item);
+    named = new SqlNodeList(items, item.getParserPosition());
+  }
+
+  /** Plans the query of a WITH item, which may read itself, by itself. */
+  public PlannedStatement.Query rowsOf(SqlWithItem item) {
+    SqlNodeList outer = named;
+    addNamed(item);
+    try {
+      return query(Selects.all(item.name));
+    } finally {
+      named = outer;
+    }
+  }
+
+  /** A name for the rows of a WITH item, unique within the statement. */
+  public String workingTable(SqlWithItem item) {
+    return item.name.getSimple() + "$" + workingTables++;
+  }
+
+  /**
+   * A WITH item that reads what was computed before.
+   *
+   * @param workingTable where the rows are
+   * @param columns none when there is nothing to read, and then reading is an error
+   */
+  public SqlWithItem reading(
+      SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
+    List<String> names = columns.stream().map(PlannedStatement.ResultColumn::label).toList();
+    collations.declare(workingTable, types(columns));
+    SqlIdentifier rows =
+        relations.define(() -> {
+          if (columns.isEmpty() && !user.isDescribing()) {
+            throw StatementErrors.unsupported(
+                item.name,
+                "the statement that WITH names "
+                    + item.name.getSimple()
+                    + " returns nothing to read",
+                "give it a RETURNING clause");
+          }
+          List<RelDataType> types =
+              columns.stream()
+                  .map(column -> coercion.make().type(column.type(), column.nullable()))
+                  .toList();
+          return new BoundQuery(
+              WorkingTable.scan(cluster, workingTable, types, names),
+              names.stream().map(BoundQuery.Output::new).toList());
+        });
+    SqlParserPos position = item.getParserPosition();
+    return new SqlWithItem(
+        position,
+        item.name,
+        item.columnList,
+        Selects.all(rows),
+        SqlLiteral.createBoolean(false, position));
+  }
+
+  /**
+   * A name for another query that is read as a view is: in the name of its owner.
+   *
+   * @param checked whether the user needs the privilege to read the view
+   * @param barrier whether the query's conditions come before those of its reader
+   */
+  public SqlIdentifier readingAs(
+      ViewDefinition view, SqlNode query, boolean checked, boolean barrier) {
+    ViewDefinition other =
+        new ViewDefinition(
+            view.id(), view.name(), view.sql(), List.of(), view.invoker(), null, barrier);
+    return relations.define(
+        () -> relations.view(other, query, checked ? user.guard() : user.guardInsideViews()));
+  }
+
+  /** A name for a query that contains policies of a table, and so takes that table's scope. */
+  public SqlIdentifier plannedInside(TableDefinition table, SqlNode query) {
+    return user.inside(table, () -> relations.defineAsNow(query));
+  }
+
+  /** The versions of a table's rows that are no longer current, under an alias as a FROM clause. */
+  public SqlNode history(TableDefinition table, String alias) {
+    return relations.history(table, null, alias);
+  }
+
+  /** A name for the rows of a table as a statement on one of its ancestors sees them. */
+  public SqlIdentifier asParent(TableDefinition heir, TableDefinition parent) {
+    return relations.define(() -> new InheritedRows(relations, user).ofHeir(heir, parent));
+  }
+
+  /** Notes that the privileges for a change were checked when it was planned. */
+  public void authorize(ModifyPlan plan) {
+    authorized.add(plan);
+  }
+
+  /** Whether the privileges for a change have been checked. */
+  public boolean isAuthorized(ModifyPlan plan) {
+    return authorized.contains(plan);
+  }
+
+  /** A query behind the WITH of the whole statement, which stored definitions do not see. */
+  private SqlNode withNames(SqlNode query) {
+    SqlNodeList items = named;
+    return items == null || user.context().definition() != null
+        ? query
+        : new SqlWith(query.getParserPosition(), items, query);
+  }
+
+  @Override
+  public PlannedStatement.Query query(SqlNode query) {
+    return query(query, this::bind);
+  }
+
+  /** Plans a query whose first columns are stored in columns of some types. */
+  public PlannedStatement.Query query(SqlNode query, List<DataType> targets) {
+    return query(query, body -> binder.assigned(relations.prepared(body), targets));
+  }
+
+  private PlannedStatement.Query query(SqlNode query, Function<SqlNode, BoundQuery> binding) {
+    return KeptQueries.plan(
+        query,
+        this,
+        body -> {
+          Map<String, RelNode> before = new LinkedHashMap<>();
+          BoundQuery bound =
+              ResultColumns.shown(
+                  relations.collecting(before, () -> binding.apply(withNames(body))),
+                  binder.expressions());
+          if (bound.columns().isEmpty() && !context.dialect().isPostgres()) {
+            throw StatementErrors.unsupported(
+                body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
+          }
+          PhysicalPlan plan = plan(before, bound.rel());
+          return new PlannedStatement.Query(plan, columns(bound, plan), parameters());
+        });
+  }
+
+  @Override
+  public List<PlannedStatement.ResultColumn> columns(SqlNode query) {
+    return columns(user.describing(() -> bind(withNames(query))), null);
+  }
+
+  private List<PlannedStatement.ResultColumn> columns(
+      BoundQuery query, @Nullable PhysicalPlan plan) {
+    List<PlannedStatement.ResultColumn> columns = ResultColumns.of(query, plan, context.catalog());
+    if (!hasCollations()) {
+      return columns;
+    }
+    List<DataType> types = collations.collated(query.rel(), types(columns));
+    return IntStream.range(0, types.size())
+        .mapToObj(i -> columns.get(i).withType(types.get(i)))
+        .toList();
+  }
+
+  private static List<DataType> types(List<PlannedStatement.ResultColumn> columns) {
+    return columns.stream().map(PlannedStatement.ResultColumn::type).toList();
+  }
+
+  @Override
+  public String digest(SqlNode query) {
+    return RelOptUtil.toString(user.describing(() -> bind(CopyingShuttle.copy(query))).rel());
+  }
+
+  @Override
+  public ResolvedNames resolvedNames(SqlNode query) {
+    try {
+      return resolvedNames(query, true);
+    } catch (DatabaseException e) {
+      // The body of a function may be invalid for the moment. Its callers keep their meaning.
+      return resolvedNames(query, false);
+    }
+  }
+
+  private ResolvedNames resolvedNames(SqlNode query, boolean inlinesFunctions) {
+    ResolvedNames names = new ResolvedNames();
+    StatementScope scope = new StatementScope(user.context().recordingTo(names), graphs, constants);
+    scope.coercion.recordTo(names);
+    scope.binder.expressions().userFunctions().setInlining(inlinesFunctions);
+    scope
+        .columns(CopyingShuttle.copy(query))
+        .forEach(
+            column -> names.result.add(new ResolvedNames.Output(column.label(), column.type())));
+    return names;
+  }
+
+  @Override
+  public QueryPlanning in(PlanningContext other) {
+    return new StatementScope(other, graphs, constants);
+  }
+
+  private PhysicalPlan plan(Map<String, RelNode> before, RelNode rel) {
+    List<PhysicalPlan.NamedQuery> first = new ArrayList<>();
+    before.forEach((name, rows) ->
+        first.add(
+            new PhysicalPlan.NamedQuery(
+                name, plan(hasCollations() ? collations.rewrite(name, rows) : rows))));
+    PhysicalPlan plan = plan(collated(rel));
+    return first.isEmpty() ? plan : new PhysicalPlan.WithQueries(first, plan);
+  }
+
+  private boolean hasCollations() {
+    return context.catalog().hasLinguisticColumns() || coercion.make().hasCollation();
+  }
+
+  private RelNode collated(RelNode rel) {
+    return hasCollations() ? collations.rewrite(rel) : rel;
+  }
+
+  private PhysicalPlan plan(RelNode rel) {
+    return plan(rel, new SubqueryParameters());
+  }
+
+  private PhysicalPlan plan(RelNode rel, SubqueryParameters subqueries) {
+    RelNode optimized =
+        new QueryOptimizer(context, graphs.rules(context))
+            .optimize(
+                withKeptVectors(
+                    subqueries.extract(LazySubqueries.rewritten(rel, subqueries)), subqueries),
+                plan -> pushedDown(plan, subqueries));
+    return lowering(subqueries).lower(optimized);
+  }
+
+  private RelNode pushedDown(RelNode rel, SubqueryParameters subqueries) {
+    return context.catalog().servers().isEmpty()
+        ? rel
+        : new Pushdown(lowering(subqueries)).apply(rel);
+  }
+
+  private RelNode withKeptVectors(RelNode rel, SubqueryParameters subqueries) {
+    return context.catalog().hasVectorExpressions()
+        ? new KeptVectors(lowering(subqueries)).rewrite(rel)
+        : rel;
+  }
+
+  private RelLowering lowering(SubqueryParameters subqueries) {
+    return new RelLowering(
+        context,
+        cluster.getRexBuilder(),
+        binder.accuracyPercent(),
+        index ->
+            SubqueryParameters.isSubquery(index)
+                ? subqueries.lowered(index, each -> subquery(each, subqueries))
+                : null,
+        this::generated);
+  }
+
+  private Expression subquery(RexSubQuery subquery, SubqueryParameters subqueries) {
+    PhysicalPlan plan = plan(subquery.rel, subqueries);
+    return subquery.getKind() == SqlKind.EXISTS
+        ? new Expression.ExistsSubquery(plan)
+        : new Expression.ScalarSubquery(plan, TypeMapping.expressionType(subquery.getType()));
+  }
+
+  @Override
+  public Expression expression(SqlNode expression, TableDefinition table, String alias) {
+    return scalar(expression, table, alias).expressions().getFirst();
+  }
+
+  @Override
+  public DataType typeOf(SqlNode expression, TableDefinition table) {
+    Scalars planned = scalar(expression, table, table.name().name());
+    return planned
+        .expressions()
+        .getFirst()
+        .type()
+        .withCollation(planned.columns().getFirst().type().anyCollation());
+  }
+
+  private Scalars scalar(SqlNode expression, TableDefinition table, String alias) {
+    if (table.equals(context.catalog().table(table.id()))) {
+      return scalarsOf(List.of(expression), source(table, alias), table);
+    }
+
+    StatementScope scope = new StatementScope(user.context().withTable(table), graphs, constants);
+    try {
+      return scope.scalarsOf(List.of(expression), source(table, alias), table);
+    } finally {
+      parameterTypes.addAll(scope.parameterTypes);
+    }
+  }
+
+  @Override
+  public Expression storedExpression(SqlNode expression, TableDefinition table) {
+    return user.in(
+        Dialect.STANDARD,
+        () -> user.inside(table, () -> expression(expression, table, table.name().name())));
+  }
+
+  /** Plans the default of a column, whose names mean what they mean for its table. */
+  public Expression defaultValue(SqlNode value, TableDefinition table) {
+    return user.inside(table, () -> scalars(List.of(value), null).expressions().getFirst());
+  }
+
+  /** What the generated columns of a table hold, by ordinal. */
+  public Map<Integer, Expression> generated(TableDefinition table) {
+    return generated.of(table);
+  }
+
+  /** Expressions over a FROM clause, and the names and types of the columns that they make. */
+  public record Scalars(
+      List<Expression> expressions, List<PlannedStatement.ResultColumn> columns) {}
+
+  /**
+   * Plans a select list by itself.
+   *
+   * @param items select items, {@code *} included
+   * @param from the FROM clause that they refer to, or null; column positions of the expressions
+   *     are those of its row
+   */
+  public Scalars scalars(List<SqlNode> items, @Nullable SqlNode from) {
+    return scalars(items, from, from != null);
+  }
+
+  private Scalars scalars(List<SqlNode> items, @Nullable SqlNode from, boolean mayCorrelate) {
+    SqlNode query =
+        relations.prepared(
+            withNames(
+                Selects.of(
+                    SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), from, null)));
+    BoundQuery bound =
+        query instanceof SqlWith with
+            ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))
+            : binder.scalars((SqlSelect) query, Scope.root());
+    SubqueryParameters subqueries = new SubqueryParameters();
+    List<RexNode> values =
+        new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
+    RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
+    RelNode rewritten = collated(shown);
+    for (RelNode rel = subqueries.extract(rewritten);
+        rel instanceof Project project;
+        rel = project.getInput()) {
+      values = RelOptUtil.pushPastProject(values, project);
+    }
+    List<Expression> expressions = new ArrayList<>();
+    RelLowering lowering = lowering(subqueries);
+    for (RexNode value : values) {
+      boolean correlated = RexUtil.SubQueryFinder.find(value) != null;
+      if (correlated && !mayCorrelate) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED, "this subquery is not supported here");
+      }
+      expressions.add(
+          correlated
+              ? PerRowValues.of(
+                  rewritten, expressions.size(), "row$" + UUID.randomUUID(), this::plan)
+              : lowering.expression(value));
+    }
+    return new Scalars(expressions, columns(bound, null));
+  }
+
+  /** The same for the rows of a table that the statement changes, whoever may read it. */
+  public Scalars scalarsOf(List<SqlNode> items, SqlNode from, TableDefinition table) {
+    int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
+    return user.with(table, scans, () -> scalars(items, from, false));
+  }
+
+  /** A table under an alias, as a FROM clause. */
+  public static SqlNode source(TableDefinition table, String alias) {
+    return source(table.name(), alias);
+  }
+
+  /** A table or a partition under an alias, as a FROM clause. */
+  public static SqlNode source(QualifiedName table, String alias) {
+    return SqlStdOperatorTable.AS.createCall(
+        SqlParserPos.ZERO, name(table), new SqlIdentifier(alias, SqlParserPos.ZERO));
+  }
+
+  /** The same for rows that are read to be changed. */
+  public static SqlNode source(QualifiedName table, String alias, RowPolicy.Command command) {
+    return SqlStdOperatorTable.AS.createCall(
+        SqlParserPos.ZERO,
+        PolicyFilters.forCommand(name(table), command),
+        new SqlIdentifier(alias, SqlParserPos.ZERO));
+  }
+
+  private static SqlIdentifier name(QualifiedName table) {
+    return OnlyName.of(Trees.name(table));
+  }
+
+  @Override
+  public @Nullable RowConditions policies(TableDefinition table) {
+    return RowConditions.of(user.context(), table);
+  }
+
+  @Override
+  public DataType type(SqlDataTypeSpec type) {
+    RelDataType resolved =
+        TypeResolver.resolve(type.getTypeNameSpec(), coercion.make(), user.context());
+    /* A column keeps the name of an object, as a text. */
+    return ObjectNames.isShownAsText(resolved) ? DataType.VARCHAR : TypeMapping.dataType(resolved);
+  }
+}

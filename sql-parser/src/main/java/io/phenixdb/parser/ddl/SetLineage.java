@@ -1,0 +1,73 @@
+package io.phenixdb.parser.ddl;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code INHERIT parent}, {@code NO INHERIT parent}, {@code OF type} or {@code NOT OF}. CREATE
+ * TABLE has its INHERITS and OF as such elements.
+ */
+public final class SetLineage extends SyntaxNode {
+  /** What is done. */
+  public enum Kind {
+    INHERIT,
+    NO_INHERIT,
+    OF,
+    NOT_OF
+  }
+
+  private final Kind kind;
+  private final @Nullable SqlIdentifier name;
+
+  /** Creates the node; NOT OF alone has no name. */
+  public SetLineage(SqlParserPos position, Kind kind, @Nullable SqlIdentifier name) {
+    super(position);
+    this.kind = kind;
+    this.name = name;
+  }
+
+  /** Returns what is done. */
+  public Kind action() {
+    return kind;
+  }
+
+  /** Returns the parent or the type; not for NOT OF. */
+  public SqlIdentifier name() {
+    return Objects.requireNonNull(name);
+  }
+
+  @Override
+  public String title() {
+    return kind.name().replace('_', ' ');
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Collections.singletonList(name);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new SetLineage(position, kind, children.findName(0));
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(kind);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.clause(writer, "", name);
+  }
+}

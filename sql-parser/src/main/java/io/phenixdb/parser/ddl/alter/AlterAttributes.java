@@ -1,0 +1,96 @@
+package io.phenixdb.parser.ddl.alter;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ALTER TYPE name {ADD | DROP | ALTER | RENAME} ATTRIBUTE ... [CASCADE], ...}. */
+public final class AlterAttributes extends Statement {
+  private final SqlIdentifier name;
+  private final SqlNodeList actions;
+  private final boolean cascade;
+
+  /**
+   * Creates the node.
+   *
+   * @param actions those of ALTER TABLE that do the same to columns
+   */
+  public AlterAttributes(
+      SqlParserPos position, SqlIdentifier name, SqlNodeList actions, boolean cascade) {
+    super(position);
+    this.name = name;
+    this.actions = actions;
+    this.cascade = cascade;
+  }
+
+  /** Returns the name, perhaps with its schema. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  /** Returns the actions in their order. */
+  public SqlNodeList actions() {
+    return actions;
+  }
+
+  /** Returns whether the tables of the type change too. */
+  public boolean cascade() {
+    return cascade;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER TYPE";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name, actions);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new AlterAttributes(position, children.name(0), children.list(1), cascade);
+  }
+
+  @Override
+  protected List<Object> attributes() {
+    return List.of(cascade);
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), name);
+    SqlWriter.Frame frame = writer.startList("", "");
+    for (SqlNode action : actions) {
+      writer.sep(",");
+      switch (action) {
+        case AddColumn add -> Texts.clause(writer, "ADD ATTRIBUTE", add.column());
+        case DropColumn drop ->
+            Texts.clause(
+                writer,
+                drop.ifExists() ? "DROP ATTRIBUTE IF EXISTS" : "DROP ATTRIBUTE",
+                drop.column());
+        case SetColumnType set -> {
+          Texts.clause(writer, "ALTER ATTRIBUTE", set.column());
+          Texts.clause(writer, "TYPE", set.type());
+        }
+        case RenameColumn rename -> {
+          Texts.clause(writer, "RENAME ATTRIBUTE", rename.column());
+          Texts.clause(writer, "TO", rename.newName());
+        }
+        default -> throw new IllegalStateException("no action on an attribute: " + action);
+      }
+      Texts.wordsIf(cascade, writer, "CASCADE");
+    }
+    writer.endList(frame);
+  }
+}

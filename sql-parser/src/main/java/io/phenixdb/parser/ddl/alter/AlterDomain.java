@@ -1,0 +1,70 @@
+package io.phenixdb.parser.ddl.alter;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ALTER DOMAIN name action}. */
+public final class AlterDomain extends Statement {
+  private final SqlIdentifier name;
+  private final SqlNode action;
+
+  /**
+   * Creates the node.
+   *
+   * @param action one of ALTER TABLE for a default, NOT NULL or a constraint, whose column is the
+   *     domain
+   */
+  public AlterDomain(SqlParserPos position, SqlIdentifier name, SqlNode action) {
+    super(position);
+    this.name = name;
+    this.action = action;
+  }
+
+  /** Returns the name, perhaps with its schema. */
+  public SqlIdentifier name() {
+    return name;
+  }
+
+  /** Returns what changes, as for a column. */
+  public SqlNode action() {
+    return action;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER DOMAIN";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(name, action);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new AlterDomain(position, children.name(0), children.node(1));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.write(writer, name);
+    switch (action) {
+      case SetColumnDefault set -> {
+        SqlNode value = set.value();
+        Texts.wordsIf(value == null, writer, "DROP DEFAULT");
+        Texts.clause(writer, "SET DEFAULT", value);
+      }
+      case SetColumnNotNull set -> writer.keyword(set.notNull() ? "SET NOT NULL" : "DROP NOT NULL");
+      default -> Texts.write(writer, action);
+    }
+  }
+}

@@ -1,0 +1,381 @@
+package io.phenixdb.storage.catalog.access;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.collection.PersistentMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Roles, grants and owners of one catalog version, and the decisions that follow from them. A
+ * change makes a new object. Immutable and thread-safe; a decision is made when a statement is
+ * planned, not when it runs.
+ *
+ * <p>While a database has no role at all, everybody may do everything. The session without a user,
+ * which only the process that opened the database can have, is always a superuser.
+ */
+public final class AccessControl {
+  /** The grantee that stands for every role. */
+  public static final String PUBLIC = "public";
+
+  /** The user of a session that gave none. */
+  public static final String NO_USER = "";
+
+  /** The grant that a new database has without listing it: everybody may use the default schema. */
+  public static final PrivilegeGrant DEFAULT_USAGE =
+      new PrivilegeGrant(
+          PUBLIC,
+          Privilege.USAGE,
+          SecuredObject.schema(SecuredObject.DEFAULT_SCHEMA),
+          false,
+          NO_USER);
+
+  /** No role: everything is allowed. */
+  public static final AccessControl OPEN =
+      new AccessControl(PersistentMap.empty(), PersistentMap.empty(), List.of(), null);
+
+  private final PersistentMap<String, RoleDefinition> roles;
+  private final PersistentMap<SecuredObject, AccessList> lists;
+  private final List<TokenDefinition> tokens;
+  private final @Nullable Consumer<Function<AccessControl, ?>> observer;
+
+  private AccessControl(
+      PersistentMap<String, RoleDefinition> roles,
+      PersistentMap<SecuredObject, AccessList> lists,
+      List<TokenDefinition> tokens,
+      @Nullable Consumer<Function<AccessControl, ?>> observer) {
+    this.roles = roles;
+    this.lists = lists;
+    this.tokens = List.copyOf(tokens);
+    this.observer = observer;
+  }
+
+  /** From the lists of a manifest. */
+  public static AccessControl of(
+      List<RoleDefinition> roles,
+      List<PrivilegeGrant> grants,
+      List<ObjectOwner> owners,
+      List<TokenDefinition> tokens,
+      List<SecuredObject> restricted) {
+    PersistentMap<String, RoleDefinition> byName = PersistentMap.empty();
+    for (RoleDefinition role : roles) {
+      byName = byName.with(role.name(), role);
+    }
+    AccessControl all = new AccessControl(byName, OPEN.lists, tokens, null);
+    for (ObjectOwner owner : owners) {
+      all = all.with(owner.object(), new AccessList(owner.owner(), List.of(), false));
+    }
+    for (PrivilegeGrant grant : grants) {
+      all = all.with(grant.object(), all.on(grant.object()).with(grant));
+    }
+    for (SecuredObject object : restricted) {
+      all = all.withRestriction(object, true);
+    }
+    return all;
+  }
+
+  /** A copy that reports each lookup, so that it can be repeated on another version. */
+  public AccessControl observedBy(Consumer<Function<AccessControl, ?>> lookups) {
+    return new AccessControl(
+        roles, lists, tokens, observer == null ? lookups : observer.andThen(lookups));
+  }
+
+  /** Every decision reads the fields through this. */
+  private <T extends @Nullable Object> T read(Function<AccessControl, T> lookup) {
+    if (observer != null) {
+      observer.accept(lookup);
+    }
+    return lookup.apply(this);
+  }
+
+  /** Whether there is no role, so that nothing is checked. */
+  public boolean isOpen() {
+    return read(all -> all.roles.isEmpty());
+  }
+
+  /** All roles, by name. */
+  public List<RoleDefinition> roles() {
+    return read(all -> all.roles).valueList();
+  }
+
+  /** A role, or null. */
+  public @Nullable RoleDefinition role(String name) {
+    return read(all -> all.roles.get(name));
+  }
+
+  /** All tokens, each behind the token that created it. */
+  public List<TokenDefinition> tokens() {
+    return read(all -> all.tokens);
+  }
+
+  /** The owner of an object and the privileges on it. */
+  public AccessList on(SecuredObject object) {
+    return read(all -> all.lists.getOrDefault(object, AccessList.DEFAULT));
+  }
+
+  /** The grants on all objects. */
+  public List<PrivilegeGrant> grants() {
+    return entries().flatMap(each -> each.getValue().grants().stream()).toList();
+  }
+
+  /** The owners of all objects that belong to a role. */
+  public List<ObjectOwner> owners() {
+    return entries()
+        .map(each -> new ObjectOwner(each.getKey(), each.getValue().owner()))
+        .filter(each -> !each.owner().equals(NO_USER))
+        .toList();
+  }
+
+  /** The objects whose {@link SecuredObject#publicPrivilege} was revoked. */
+  public List<SecuredObject> restricted() {
+    return entries().filter(each -> each.getValue().restricted()).map(Map.Entry::getKey).toList();
+  }
+
+  private Stream<Map.Entry<SecuredObject, AccessList>> entries() {
+    return read(all -> all.lists).entrySet().stream();
+  }
+
+  /** The owner of an object; {@link #NO_USER} when it belongs to the superusers. */
+  public String owner(SecuredObject object) {
+    return on(object).owner();
+  }
+
+  /** A role and all roles that it is a member of, directly or not; empty for an unknown role. */
+  public Set<String> withMemberships(String name) {
+    Set<String> found = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(name));
+    while (!open.isEmpty()) {
+      RoleDefinition role = role(open.pop());
+      if (role != null && found.add(role.name())) {
+        role.memberOf().forEach(membership -> open.push(membership.role()));
+      }
+    }
+    return found;
+  }
+
+  /** Whether a user passes every check. */
+  public boolean isSuperuser(String user) {
+    RoleDefinition role = role(user);
+    return isOpen() || user.equals(NO_USER) || (role != null && role.superuser());
+  }
+
+  /** Whether a user is, or is a member of, the owner of an object, or a superuser. */
+  public boolean owns(String user, SecuredObject object) {
+    return isSuperuser(user) || withMemberships(user).contains(owner(object));
+  }
+
+  /** Whether a user has a privilege: as superuser, owner, grantee, member of one, or PUBLIC. */
+  public boolean has(String user, Privilege privilege, SecuredObject object) {
+    return (privilege == object.publicPrivilege() && !on(object).restricted())
+        || has(user, privilege, object, false);
+  }
+
+  /** Whether a user may grant a privilege to others. */
+  public boolean mayGrant(String user, Privilege privilege, SecuredObject object) {
+    return has(user, privilege, object, true);
+  }
+
+  private boolean has(
+      String user, Privilege privilege, SecuredObject object, boolean withGrantOption) {
+    if (owns(user, object)) {
+      return true;
+    }
+    Set<String> names = withMemberships(user);
+    if (names.isEmpty()) {
+      return false;
+    }
+    for (PrivilegeGrant grant : on(object).grants()) {
+      boolean applies = grant.grantee().equals(PUBLIC) || names.contains(grant.grantee());
+      if (applies && grant.privilege() == privilege && (grant.grantable() || !withGrantOption)) {
+
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** With a role made or replaced. */
+  public AccessControl withRole(RoleDefinition role) {
+    AccessControl after = new AccessControl(roles.with(role.name(), role), lists, tokens, observer);
+    for (RoleDefinition.Membership membership : role.memberOf()) {
+      if (after.role(membership.role()) == null) {
+        throw unknown(membership.role());
+      }
+      if (after.withMemberships(membership.role()).contains(role.name())) {
+        throw new DatabaseException(
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "role " + membership.role() + " is a member of " + role.name() + " itself");
+      }
+    }
+    return after;
+  }
+
+  /**
+   * Without a role.
+   *
+   * @throws DatabaseException 42704 for an unknown role, 2BP01 while it owns or has been granted
+   *     something, or is the grantor of something
+   */
+  public AccessControl withoutRole(String name) {
+    if (role(name) == null) {
+      throw unknown(name);
+    }
+    boolean used =
+        owners().stream().anyMatch(owner -> owner.owner().equals(name))
+            || grants().stream()
+                .anyMatch(grant -> grant.grantee().equals(name) || grant.grantor().equals(name));
+    if (used) {
+      throw new DatabaseException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "role "
+              + name
+              + " cannot be dropped: it owns objects, or privileges were granted to or by it;"
+              + " run REASSIGN OWNED and DROP OWNED first");
+    }
+    PersistentMap<String, RoleDefinition> changed = roles.without(name);
+    for (RoleDefinition role : changed.values()) {
+      changed =
+          changed.with(
+              role.name(),
+              role.withMemberships(
+                  role.memberOf().stream()
+                      .filter(membership -> !membership.role().equals(name))
+                      .toList()));
+    }
+    return new AccessControl(
+        changed,
+        lists,
+        tokens().stream().filter(token -> !token.role().equals(name)).toList(),
+        observer);
+  }
+
+  /** With the types and collations of a role passed to the superusers. */
+  public AccessControl withoutInferredOwner(String name) {
+    AccessControl rest = this;
+    for (ObjectOwner each : owners()) {
+      if (each.owner().equals(name) && !each.object().kind().hasOwnerInOldFormats()) {
+        AccessList old = on(each.object());
+        rest = rest.with(each.object(), new AccessList(NO_USER, old.grants(), old.restricted()));
+      }
+    }
+    return rest;
+  }
+
+  /** With a privilege granted; a grant option that was there stays. */
+  public AccessControl withGrant(PrivilegeGrant grant) {
+    if (!grant.grantee().equals(PUBLIC) && role(grant.grantee()) == null) {
+      throw unknown(grant.grantee());
+    }
+    return with(grant.object(), on(grant.object()).with(grant));
+  }
+
+  /** Without a privilege, or with {@code grantable} without the right to grant it alone. */
+  public AccessControl withoutGrant(PrivilegeGrant revoked) {
+    return with(revoked.object(), on(revoked.object()).without(revoked));
+  }
+
+  /** With the {@link SecuredObject#publicPrivilege} of an object revoked or granted. */
+  public AccessControl withRestriction(SecuredObject object, boolean restricted) {
+    return with(object, new AccessList(owner(object), on(object).grants(), restricted));
+  }
+
+  /** With another owner of an object. */
+  public AccessControl withOwner(ObjectOwner owner) {
+    if (role(owner.owner()) == null) {
+      throw unknown(owner.owner());
+    }
+    AccessList old = on(owner.object());
+    return with(owner.object(), new AccessList(owner.owner(), old.grants(), old.restricted()));
+  }
+
+  /** Without what was said of an object that is gone. */
+  public AccessControl without(SecuredObject object) {
+    return with(object, AccessList.DEFAULT);
+  }
+
+  /** With what was said of one object said of another. */
+  public AccessControl moved(SecuredObject from, SecuredObject to) {
+    return without(from).with(to, on(from).movedTo(to));
+  }
+
+  /** A token, or null. */
+  public @Nullable TokenDefinition token(String name) {
+    return tokens().stream().filter(token -> token.name().equals(name)).findAny().orElse(null);
+  }
+
+  /** The names of a token and of all tokens that derive from it. */
+  public Set<String> withDerivedTokens(String name) {
+    Set<String> family = new HashSet<>(Set.of(name));
+    for (TokenDefinition token : tokens()) {
+      if (family.contains(token.parent())) {
+        family.add(token.name());
+      }
+    }
+    return family;
+  }
+
+  /**
+   * With a new token.
+   *
+   * @throws DatabaseException 42710 if its name is taken, 42704 without its role or its parent
+   */
+  public AccessControl withToken(TokenDefinition token) {
+    if (role(token.role()) == null) {
+      throw unknown(token.role());
+    }
+    if (token(token.name()) != null) {
+      throw new DatabaseException(SqlState.DUPLICATE_OBJECT, token + " already exists");
+    }
+    if (!token.parent().isEmpty() && token(token.parent()) == null) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT, "token " + token.parent() + " was revoked");
+    }
+    return new AccessControl(
+        roles, lists, Stream.concat(tokens().stream(), Stream.of(token)).toList(), observer);
+  }
+
+  /** Without a token and the tokens that derive from it. */
+  public AccessControl withoutToken(String name) {
+    Set<String> family = withDerivedTokens(name);
+    return new AccessControl(
+        roles,
+        lists,
+        tokens().stream().filter(token -> !family.contains(token.name())).toList(),
+        observer);
+  }
+
+  /** The SCRAM verifiers of a role's password, if it has one, and then of its tokens. */
+  public List<ScramVerifier> scramVerifiers(String name) {
+    List<ScramVerifier> verifiers = new ArrayList<>();
+    if (role(name) instanceof RoleDefinition role
+        && role.password() instanceof String password
+        && PasswordVerifier.scram(password) instanceof ScramVerifier verifier) {
+      verifiers.add(verifier);
+    }
+    tokensOf(name).forEach(token -> verifiers.add(token.scramVerifier()));
+    return verifiers;
+  }
+
+  /** The tokens of a role. */
+  public List<TokenDefinition> tokensOf(String role) {
+    return tokens().stream().filter(token -> token.role().equals(role)).toList();
+  }
+
+  private AccessControl with(SecuredObject object, AccessList list) {
+    return new AccessControl(
+        roles, lists.with(object, list.equals(AccessList.DEFAULT) ? null : list), tokens, observer);
+  }
+
+  private static DatabaseException unknown(String role) {
+    return new DatabaseException(SqlState.UNDEFINED_OBJECT, "role \"" + role + "\" does not exist");
+  }
+}

@@ -1,0 +1,63 @@
+package io.phenixdb.storage.catalog.access;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The owner of an object and the privileges on it.
+ *
+ * @param owner {@link AccessControl#NO_USER} if it belongs to the superusers
+ * @param grants each grantee and privilege once
+ * @param restricted whether its {@link SecuredObject#publicPrivilege} was revoked
+ */
+public record AccessList(String owner, List<PrivilegeGrant> grants, boolean restricted) {
+  static final AccessList DEFAULT = new AccessList(AccessControl.NO_USER, List.of(), false);
+
+  public AccessList {
+    grants = List.copyOf(grants);
+  }
+
+  /** With a privilege granted; a grant option that was there stays. */
+  AccessList with(PrivilegeGrant grant) {
+    for (PrivilegeGrant known : grants) {
+      if (known.isSameRight(grant) && (known.grantable() || !grant.grantable())) {
+        return this;
+      }
+    }
+    List<PrivilegeGrant> changed = new ArrayList<>(grants);
+    changed.removeIf(grant::isSameRight);
+    changed.add(grant);
+    return new AccessList(owner, changed, restricted && !isDefault(grant));
+  }
+
+  AccessList without(PrivilegeGrant revoked) {
+    List<PrivilegeGrant> changed = new ArrayList<>();
+    for (PrivilegeGrant known : grants) {
+      if (!known.isSameRight(revoked)) {
+        changed.add(known);
+      } else if (revoked.grantable()) {
+        changed.add(
+            new PrivilegeGrant(
+                known.grantee(), known.privilege(), known.object(), false, known.grantor()));
+      }
+    }
+    return new AccessList(
+        owner, changed, restricted || (isDefault(revoked) && !revoked.grantable()));
+  }
+
+  AccessList movedTo(SecuredObject other) {
+    return new AccessList(
+        owner,
+        grants.stream()
+            .map(grant ->
+                new PrivilegeGrant(
+                    grant.grantee(), grant.privilege(), other, grant.grantable(), grant.grantor()))
+            .toList(),
+        restricted);
+  }
+
+  private static boolean isDefault(PrivilegeGrant grant) {
+    return grant.grantee().equals(AccessControl.PUBLIC)
+        && grant.privilege() == grant.object().publicPrivilege();
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Persistent collections for the versions of the catalog. Uses nothing but the JDK.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.storage.collection;
-
-import org.jspecify.annotations.NullMarked;

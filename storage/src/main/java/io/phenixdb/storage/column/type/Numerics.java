@@ -1,0 +1,174 @@
+package io.phenixdb.storage.column.type;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/**
+ * The values of NUMERIC. A finite one is a BigDecimal whose scale is not negative; NaN and the
+ * infinities are Doubles. NaN equals itself and is above all other values.
+ *
+ * <p>The key begins with three bytes for the sign and the exponent. The significant digits follow
+ * in base 100. The tail counts the trailing zeros behind the point. Stateless.
+ */
+public final class Numerics {
+  /** The most digits before the point. */
+  public static final int MAX_WHOLE_DIGITS = 131_072;
+
+  /** The most digits behind the point. */
+  public static final int MAX_SCALE = 16_383;
+
+  /** The largest precision that a type can declare. */
+  public static final int MAX_PRECISION = 1_000;
+
+  private static final int HEADER_BYTES = 3;
+  private static final int NEGATIVE_INFINITY = 0;
+  private static final int ZERO = 0x800000;
+  private static final int INFINITY = 0xfffffe;
+  private static final int NAN = 0xffffff;
+  private static final int EXPONENT_BIAS = 0x10000;
+
+  /** Ends the digits of a negative number, so that fewer digits sort higher. */
+  private static final byte END_OF_NEGATIVE = 100;
+
+  /** So many pairs of digits always fit a long. */
+  private static final int LONG_PAIRS = 9;
+
+  private Numerics() {}
+
+  /** The stored form of a BigDecimal, or of a Double that is not finite; 22003 out of range. */
+  public static byte[] encode(Number number) {
+    if (!(number instanceof BigDecimal value)) {
+      double special = number.doubleValue();
+      assert !Double.isFinite(special) : special;
+      int header = Double.isNaN(special) ? NAN : special > 0 ? INFINITY : NEGATIVE_INFINITY;
+      return ExtendedValues.of(key(header, 0));
+    }
+    requireInRange(value);
+    int scale = Math.max(0, value.scale());
+    if (value.signum() == 0) {
+      return ExtendedValues.of(key(ZERO, 0), zeros(scale));
+    }
+    String digits =
+        value.precision() <= 2 * LONG_PAIRS
+            ? Long.toString(Math.abs(value.scaleByPowerOfTen(value.scale()).longValue()))
+            : value.unscaledValue().abs().toString();
+    int significant = digits.length();
+    while (digits.charAt(significant - 1) == '0') {
+      significant--;
+    }
+    int exponent = digits.length() - value.scale();
+    byte[] key = key(value.signum(), exponent, digits, significant);
+    return ExtendedValues.of(key, zeros(scale - Math.max(0, significant - exponent)));
+  }
+
+  /** Raises 22003 for a number with more digits than NUMERIC has. */
+  public static void requireInRange(BigDecimal value) {
+    long whole = value.signum() == 0 ? 0 : (long) value.precision() - value.scale();
+    if (whole > MAX_WHOLE_DIGITS || value.scale() > MAX_SCALE) {
+      throw overflow();
+    }
+  }
+
+  /** 22003 for a result with more digits than NUMERIC has. */
+  public static DatabaseException overflow() {
+    return new DatabaseException(
+        SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+        "a NUMERIC has at most "
+            + MAX_WHOLE_DIGITS
+            + " digits before the point and "
+            + MAX_SCALE
+            + " behind it");
+  }
+
+  /** The key of {@code 0.digits} times ten to the exponent. */
+  private static byte[] key(int sign, int exponent, String digits, int significant) {
+    int pairs = (significant + 1) / 2;
+    byte[] key = key(ZERO + sign * (EXPONENT_BIAS + exponent), pairs + (sign < 0 ? 1 : 0));
+    for (int i = 0; i < pairs; i++) {
+      int low = 2 * i + 1 < significant ? digits.charAt(2 * i + 1) - '0' : 0;
+      int pair = (digits.charAt(2 * i) - '0') * 10 + low;
+      key[HEADER_BYTES + i] = (byte) (sign < 0 ? 99 - pair : pair);
+    }
+    if (sign < 0) {
+      key[key.length - 1] = END_OF_NEGATIVE;
+    }
+    return key;
+  }
+
+  private static byte[] key(int header, int digitBytes) {
+    byte[] key = new byte[HEADER_BYTES + digitBytes];
+    key[0] = (byte) (header >> 16);
+    key[1] = (byte) (header >> 8);
+    key[2] = (byte) header;
+    return key;
+  }
+
+  private static byte[] zeros(int count) {
+    if (count == 0) {
+      return new byte[0];
+    }
+    return count <= 0xff
+        ? new byte[] {(byte) count}
+        : new byte[] {(byte) (count >> 8), (byte) count};
+  }
+
+  /** The number of a stored form. */
+  public static Number decode(byte[] value) {
+    return decode(value, 0, value.length);
+  }
+
+  /** The number of the stored form in {@code bytes[start .. end)}. */
+  public static Number decode(byte[] bytes, int start, int end) {
+    int header =
+        (bytes[start] & 0xff) << 16 | (bytes[start + 1] & 0xff) << 8 | (bytes[start + 2] & 0xff);
+    if (header == NAN) {
+      return Double.NaN;
+    } else if (header == INFINITY || header == NEGATIVE_INFINITY) {
+      return header == INFINITY ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
+    }
+    int keyEnd = ExtendedValues.keyEnd(bytes, end);
+    int zeros = 0;
+    for (int i = keyEnd; i < end - 1; i++) {
+      zeros = zeros << 8 | (bytes[i] & 0xff);
+    }
+    if (header == ZERO) {
+      return BigDecimal.valueOf(0, zeros);
+    }
+    boolean negative = header < ZERO;
+    int exponent = Math.abs(header - ZERO) - EXPONENT_BIAS;
+    int from = start + HEADER_BYTES;
+    int to = negative ? keyEnd - 1 : keyEnd;
+    int significant = 2 * (to - from) - (pair(bytes[to - 1], negative) % 10 == 0 ? 1 : 0);
+    BigDecimal magnitude =
+        digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));
+    BigDecimal scaled =
+        magnitude.setScale(Math.max(0, significant - exponent) + zeros, RoundingMode.UNNECESSARY);
+    return negative ? scaled.negate() : scaled;
+  }
+
+  private static int pair(byte stored, boolean negative) {
+    return negative ? 99 - stored : stored;
+  }
+
+  /** The integer of some pairs of digits. Halving keeps long numbers below quadratic time. */
+  private static BigDecimal digits(byte[] bytes, int from, int to, boolean negative) {
+    if (to - from > LONG_PAIRS) {
+      int middle = (from + to) >>> 1;
+      return digits(bytes, from, middle, negative)
+          .movePointRight(2 * (to - middle))
+          .add(digits(bytes, middle, to, negative));
+    }
+    long value = 0;
+    for (int i = from; i < to; i++) {
+      value = value * 100 + pair(bytes[i], negative);
+    }
+    return BigDecimal.valueOf(value);
+  }
+
+  /** The text of a number: all of its digits, or NaN, Infinity or -Infinity. */
+  public static String text(Number number) {
+    return number instanceof BigDecimal finite ? finite.toPlainString() : number.toString();
+  }
+}

@@ -1,0 +1,149 @@
+package io.phenixdb.storage.database.backup;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.LogReader;
+import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.log.LogRecordType;
+import io.phenixdb.storage.log.effects.Participants;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.tier.encryption.Encryption;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Writes the log of one restored engine: that of its backup, and then that of further folders. Used
+ * once.
+ */
+final class RestoredLog {
+  private final Encryption encryption;
+  private final Disk disk;
+  private final BackupRestore.Request request;
+  private final BackupContents.Base base;
+  private final BackupContents.Reach reach;
+  private final Set<String> lostSchemas = new TreeSet<>();
+  private long lastTimestamp;
+  private int lastShard;
+
+  /** Whether a commit after the wanted moment was found. */
+  private boolean passed;
+
+  private boolean gap;
+
+  RestoredLog(
+      Encryption encryption,
+      BackupRestore.Request request,
+      BackupContents.Base base,
+      BackupContents.Reach reach) {
+    this.encryption = encryption;
+    this.disk = encryption.disk();
+    this.request = request;
+    this.base = base;
+    this.reach = reach;
+    this.lastTimestamp = base.timestamp();
+  }
+
+  /** Writes the records after the base, up to the wanted moment, and returns their files. */
+  List<BackupContents.LogPiece> write(FileCopy copy, boolean sharded) throws IOException {
+    Path wal = request.directory().resolve("wal");
+    try (LogPieceWriter writer = new LogPieceWriter(disk, wal, false, copy)) {
+      read(frame -> add(frame, writer), sharded);
+      List<BackupContents.LogPiece> written = writer.finish();
+      if (written.isEmpty()) {
+        // The log must reach up to the manifest: a file that begins right after it says so.
+        Path file = wal.resolve(String.format("%016x.log", base.appliedIndex() + 1));
+        disk.create(file).close();
+        copy.created(file);
+      }
+      return written;
+    }
+  }
+
+  private void read(LogReader.FrameConsumer target, boolean sharded) throws IOException {
+    List<Path> folders = new ArrayList<>(List.of(request.backup().resolve("log")));
+    ReplicaLogs replicas = new ReplicaLogs(encryption, target);
+    long reached = new LogReader(disk, folders).read(base.appliedIndex(), replicas::write);
+    if (passed) {
+      return;
+    }
+    if (sharded && replicas.isReplicated()) {
+      gap = !replicas.continueWith(request.logFolders());
+    } else {
+      folders.addAll(request.logFolders());
+      reached = new LogReader(disk, folders).read(reached, target);
+      for (Path folder : request.logFolders()) {
+        gap |= LogReader.list(disk, folder).higherKey(reached + 1) != null;
+      }
+    }
+    if (!passed && reached < reach.endIndex()) {
+      throw new DatabaseException(
+          SqlState.DATA_CORRUPTED,
+          "the log of the backup in %s ends with record %d, not %d; verify the backup, and try again if it was taken just now"
+              .formatted(request.backup(), reached, reach.endIndex()));
+    }
+  }
+
+  private boolean add(LogReader.Frame frame, LogPieceWriter writer) throws IOException {
+    LogRecord content = frame.content();
+    if (request.untilMillis() instanceof Long until
+        && content.commitTimestamp() > CommitTime.lastOf(until)) {
+      passed = true;
+      return false;
+    }
+    if (encryption.lostSchema(content) instanceof String lost) {
+      lostSchemas.add(lost);
+    }
+    if (content.type() == LogRecordType.PREPARE) {
+      lastShard = Math.max(lastShard, Participants.of(encryption.open(content)).shards().getLast());
+    }
+    writer.add(frame);
+    if (frame.completes()) {
+      lastTimestamp = Math.max(lastTimestamp, content.commitTimestamp());
+    }
+    return true;
+  }
+
+  /** Whether the log is known to go on to the wanted moment, if there is one. */
+  boolean reachesMoment() {
+    return !(request.untilMillis() instanceof Long until) || passed || until <= knownMillis();
+  }
+
+  /** The moment up to which no commit is missing. */
+  long knownMillis() {
+    return Math.max(reach.untilMillis(), CommitTime.millis(lastTimestamp));
+  }
+
+  /**
+   * Whether a shard has all that was asked for. One that was idle shows that by the end of its own
+   * log.
+   */
+  boolean isComplete() throws IOException {
+    if (request.untilMillis() != null && reachesMoment()) {
+      return true;
+    }
+    boolean toItsEnd = request.untilMillis() == null;
+    for (Path folder : request.logFolders()) {
+      toItsEnd |= folder.endsWith("wal") && !LogReader.list(disk, folder).isEmpty();
+    }
+    return toItsEnd && !gap;
+  }
+
+  /** Of the last commit that was written. */
+  long lastTimestamp() {
+    return lastTimestamp;
+  }
+
+  /** The highest shard that a commit names. */
+  int lastShard() {
+    return lastShard;
+  }
+
+  /** The dropped schemas of which the log has rows. */
+  Set<String> lostSchemas() {
+    return lostSchemas;
+  }
+}

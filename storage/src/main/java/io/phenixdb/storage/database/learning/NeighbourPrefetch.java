@@ -1,0 +1,76 @@
+package io.phenixdb.storage.database.learning;
+
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.Expansion;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Reads the rows that learned edge tables lead to from vertices that were just read, so that the
+ * caches hold them. An instance serves one step of the learner, and is confined to its thread.
+ */
+final class NeighbourPrefetch {
+  /** More edges than these say little about the next read. */
+  private static final int MAX_DEGREE = 16;
+
+  /** Rows of one step. */
+  private static final int MAX_ROWS = 64;
+
+  private final Transaction transaction;
+  private final PropertyGraphDefinition graph;
+  private final GraphReader reader;
+  private final EdgeFilter outgoing;
+  private final Set<Integer> fetched = new HashSet<>();
+
+  NeighbourPrefetch(
+      Transaction transaction,
+      PropertyGraphDefinition graph,
+      GraphReader reader,
+      EdgeFilter outgoing) {
+    this.transaction = transaction;
+    this.graph = graph;
+    this.reader = reader;
+    this.outgoing = outgoing;
+  }
+
+  void around(int[] vertices) {
+    for (int vertex : vertices) {
+      if (fetched.size() < MAX_ROWS && reader.topology().edgesAt(vertex, outgoing) <= MAX_DEGREE) {
+        Expansion found = new Expansion();
+        reader.expand(new int[] {vertex}, 1, outgoing, found);
+        for (int i = 0; i < found.count() && fetched.size() < MAX_ROWS; i++) {
+          if (fetched.add(found.neighbors()[i])) {
+            fetch(found.neighbors()[i]);
+          }
+        }
+      }
+    }
+  }
+
+  private void fetch(int vertex) {
+    long[] row = new long[1];
+    reader.vertexRows(new int[] {vertex}, 1, row);
+    TableDefinition table =
+        transaction.catalog().table(graph.vertexTables().get(reader.vertexTable(vertex)).tableId());
+    if (table != null && row[0] != TableReader.NO_ROW) {
+      int[] columns = IntStream.range(0, table.columns().size()).toArray();
+      try {
+        Batch values = transaction.read(table).peek(row, 1, columns, new ScanStatistics());
+        Arrays.stream(columns).forEach(values::column);
+      } catch (DatabaseException e) {
+        // A statement that needs the row reports the error; learning goes on.
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.phenixdb.storage.engine.read;
+
+import io.phenixdb.storage.catalog.Tier;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What to read from a table.
+ *
+ * @param columns ordinals of the columns to return, in order; {@link #ROW_ID}, {@link #TIER},
+ *     {@link #WRITTEN} and {@link #LAST_READ} are pseudo-columns
+ * @param ranges conjunction of ranges for skipping blocks
+ * @param tiers tiers to read; blocks in others are not touched
+ * @param maxBlocks blocks to read, evenly spread over the table: a sample; {@link #ALL_BLOCKS} for
+ *     a full scan
+ * @param firstRowId committed rows with smaller ids are left out; own rows never are
+ */
+public record ScanRequest(
+    int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks, long firstRowId) {
+  /** Reads every block. */
+  public static final int ALL_BLOCKS = Integer.MAX_VALUE;
+
+  /**
+   * As the first row id: the rows that the running schema change has yet to process. Each shard
+   * knows where its own begin.
+   */
+  public static final long UNPROCESSED = Long.MIN_VALUE;
+
+  /** Pseudo-column: the row id, a BIGINT. */
+  public static final int ROW_ID = -1;
+
+  /** Pseudo-column: the tier as VARCHAR 'HOT', 'WARM' or 'COLD'. */
+  public static final int TIER = -2;
+
+  /** Pseudo-column: when the row was written, a TIMESTAMP WITH TIME ZONE; NULL for own rows. */
+  public static final int WRITTEN = -3;
+
+  /**
+   * Pseudo-column: when the row was read last, as far as that is known, a TIMESTAMP WITH TIME ZONE;
+   * NULL for rows that are in no file yet. Answers depend on what this machine has seen.
+   */
+  public static final int LAST_READ = -4;
+
+  public ScanRequest {
+    if (maxBlocks < 1) {
+      throw new IllegalArgumentException("a scan of " + maxBlocks + " blocks");
+    }
+    ranges = List.copyOf(ranges);
+    tiers = Set.copyOf(tiers);
+  }
+
+  /** A scan of some blocks in some tiers. */
+  public ScanRequest(int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks) {
+    this(columns, ranges, tiers, maxBlocks, 1);
+  }
+
+  /** A scan of all blocks in some tiers. */
+  public ScanRequest(int[] columns, List<ColumnRange> ranges, Set<Tier> tiers) {
+    this(columns, ranges, tiers, ALL_BLOCKS);
+  }
+
+  /** Whether it asks how rows are used, which is no use of them. */
+  public boolean asksForUse() {
+    return Arrays.stream(columns).anyMatch(column -> column == WRITTEN || column == LAST_READ);
+  }
+
+  /** This request without committed rows before a row id. */
+  public ScanRequest from(long rowId) {
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId);
+  }
+
+  /** A scan of some columns of all rows. */
+  public static ScanRequest of(int... columns) {
+    return new ScanRequest(columns, List.of(), EnumSet.allOf(Tier.class));
+  }
+}

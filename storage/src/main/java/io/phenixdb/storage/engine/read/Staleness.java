@@ -1,0 +1,55 @@
+package io.phenixdb.storage.engine.read;
+
+import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.LongColumn;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a transaction finds in the {@link StaleTable} of a continuous aggregate.
+ *
+ * @param stateRowId id of the row of {@link StaleTable.Kind#STATE}
+ * @param state its values by ordinal; not to be changed
+ * @param spans how many other rows there are
+ * @param sinceMicros when the oldest of them was committed; null when none was
+ */
+public record Staleness(
+    long stateRowId, @Nullable Long[] state, long spans, @Nullable Long sinceMicros) {
+
+  /** Reads all rows of such a table. */
+  public static Staleness of(TableReader stale) {
+    long stateRowId = 0;
+    long spans = 0;
+    long since = Long.MAX_VALUE;
+    ScanRequest request = ScanRequest.of(StaleTable.KIND, ScanRequest.ROW_ID, ScanRequest.WRITTEN);
+    try (BatchCursor cursor = stale.scan(request, new ScanStatistics())) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        LongColumn kinds = (LongColumn) batch.column(0);
+        LongColumn written = (LongColumn) batch.column(2);
+        for (int row = 0; row < batch.size(); row++) {
+          if (kinds.get(row) == StaleTable.Kind.STATE.ordinal()) {
+            stateRowId = ((LongColumn) batch.column(1)).get(row);
+          } else {
+            spans++;
+            since = written.isNull(row) ? since : Math.min(since, written.get(row));
+          }
+        }
+      }
+    }
+    return new Staleness(
+        stateRowId, row(stale, stateRowId), spans, since == Long.MAX_VALUE ? null : since);
+  }
+
+  /** The values of one row by ordinal. */
+  public static @Nullable Long[] row(TableReader stale, long rowId) {
+    int[] ordinals = IntStream.range(0, stale.table().columns().size()).toArray();
+    Batch row = stale.fetch(new long[] {rowId}, 1, ordinals, new ScanStatistics());
+    @Nullable Long[] values = new Long[ordinals.length];
+    for (int i : ordinals) {
+      values[i] = row.column(i).isNull(0) ? null : ((LongColumn) row.column(i)).get(0);
+    }
+    return values;
+  }
+}

@@ -1,0 +1,58 @@
+package io.phenixdb.storage.engine.read;
+
+import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A vector index as one transaction sees it: the index's answer filtered by visibility and merged
+ * with an exact scan of the transaction's own rows. Own rows have negative ids.
+ */
+public interface VectorReader {
+
+  /**
+   * The {@code k} nearest visible rows, fewer only when fewer exist.
+   *
+   * @param query {@code dimension} finite components
+   * @param accuracyPercent recall to aim for, 1 to 99, 100 = exact, 0 = the index's own target
+   * @param filter rows that count, or null for all; a small set is ranked exactly instead of
+   *     searched
+   */
+  @MethodId(45571586)
+  VectorMatches nearest(float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter);
+
+  /**
+   * The same with a filter that is asked about candidates, for one that has not been put to all
+   * rows.
+   *
+   * @param accuracyPercent as there
+   * @return null when it had better be put to all rows: it accepts few near the query
+   */
+  @MethodId(551658440)
+  @Nullable VectorMatches nearestAsking(
+      float[] query, int k, int accuracyPercent, BatchFilter filter);
+
+  /**
+   * The recall of one search: the share of the {@code k} nearest visible rows that the index finds
+   * at its own target, 1 where there are no rows. Of equally distant rows each will do.
+   */
+  @MethodId(814744343)
+  default double recall(float[] query, int k) {
+    VectorMatches exact = nearest(query, k, 100, null);
+    if (exact.count() == 0) {
+      return 1;
+    }
+    VectorMatches found = nearest(query, k, 0, null);
+    double bound = exact.distances()[exact.count() - 1];
+    int hits = 0;
+    while (hits < found.count() && found.distances()[hits] <= bound) {
+      hits++;
+    }
+    return (double) hits / exact.count();
+  }
+
+  /** All visible rows at a distance of at most {@code radius}, exact. */
+  @MethodId(1897027428)
+  VectorMatches within(float[] query, double radius, @Nullable RowIdSet filter);
+}

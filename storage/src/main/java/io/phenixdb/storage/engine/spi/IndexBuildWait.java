@@ -1,0 +1,11 @@
+package io.phenixdb.storage.engine.spi;
+
+import io.phenixdb.storage.runtime.protocol.MethodId;
+
+/** Whoever waits for a new vector index to arrange its vectors. */
+@FunctionalInterface
+public interface IndexBuildWait {
+  /** Is told from time to time how many of them are arranged; says whether it waits on. */
+  @MethodId(1469086899)
+  boolean goesOn(long arranged, long total);
+}

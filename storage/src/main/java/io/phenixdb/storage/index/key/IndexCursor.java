@@ -1,0 +1,29 @@
+package io.phenixdb.storage.index.key;
+
+import org.jspecify.annotations.Nullable;
+
+/** Reads row ids in the order of their keys. Confined to one thread. */
+public abstract sealed class IndexCursor permits KeyCursor, MergedCursor, PagedCursor {
+  /**
+   * Reads the next visible rows.
+   *
+   * @return how many ids were stored; less than {@code most} only at the end
+   */
+  public abstract int next(long[] rowIds, int most);
+
+  /**
+   * The first key column of the rows that {@link #next} returned last. That column must have layout
+   * LONG.
+   *
+   * @return null when it has to be fetched, as when a value is NULL or needs all eight bytes
+   */
+  public long @Nullable [] firstKeyColumn() {
+    return null;
+  }
+
+  /** The key of the row that was read last, after a call of {@link #next} for one row. */
+  abstract EncodedKey key();
+
+  /** How many ranges were begun up to that row. They need not be in the order of their keys. */
+  abstract int rangesBegun();
+}

@@ -1,0 +1,41 @@
+package io.phenixdb.storage.index.pgm;
+
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where a graph has its arrays: small ones on the heap, large ones in mapped files, of which the
+ * operating system keeps in memory what is read. Thread-safe.
+ */
+@FunctionalInterface
+public interface GraphMemory {
+  /** On the heap, all of them. */
+  GraphMemory HEAP =
+      bytes -> MemorySegment.ofArray(new long[Math.toIntExact(Math.ceilDiv(bytes, Long.BYTES))]);
+
+  /** Zeros in the machine's byte order; the memory lives as long as somebody refers to it. */
+  MemorySegment allocate(long bytes);
+
+  /** In files, but for what is smaller than {@code fileBytes}. */
+  static GraphMemory in(ScratchFiles files, long fileBytes) {
+    Logger logger = LoggerFactory.getLogger(GraphMemory.class);
+    return bytes -> {
+      if (bytes >= fileBytes) {
+        try {
+          return files.zeros(bytes);
+        } catch (IOException e) { // A commit that needs it cannot be refused.
+          logger.warn("a part of a graph stays on the heap: {} bytes", bytes, e);
+        }
+      }
+      return HEAP.allocate(bytes);
+    };
+  }
+
+  /** Bytes of the heap that memory takes. */
+  static long heapBytes(MemorySegment memory) {
+    return memory.isNative() ? 0 : memory.byteSize();
+  }
+}

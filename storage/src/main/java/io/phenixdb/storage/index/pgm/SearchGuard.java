@@ -1,0 +1,61 @@
+package io.phenixdb.storage.index.pgm;
+
+import io.phenixdb.storage.index.vector.SearchCancellation;
+import java.util.function.IntConsumer;
+
+/**
+ * What a long computation over a graph asks its caller: whether it may go on, whether it may hold
+ * so much memory, and threads that help. Used by the computation's thread; the tasks of {@link
+ * #inParallel} may call {@link #check}.
+ */
+public interface SearchGuard {
+  /** Ends with the interruption of the thread alone, counts no memory and gives no help. */
+  SearchGuard NONE =
+      new SearchGuard() {
+        @Override
+        public void check() {
+          SearchCancellation.check();
+        }
+
+        @Override
+        public void hold(long bytes) {}
+      };
+
+  /**
+   * Asked every some thousand steps.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 57014 when the computation must stop
+   */
+  void check();
+
+  /**
+   * Tells how many bytes the computation holds by now in total; 0 at its end.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 53200 when that is too much
+   */
+  void hold(long bytes);
+
+  /**
+   * Tells how far the computation is, for those who watch it.
+   *
+   * @param total what {@code done} will be at the end, or -1 when nobody knows
+   */
+  default void progress(long done, long total) {}
+
+  /** How many threads work at the same time at most. */
+  default int parallelism() {
+    return 1;
+  }
+
+  /**
+   * Runs a task once for each number below {@code count}, on several threads where there are any,
+   * and returns when all have ended. Tasks are to be short, some milliseconds, for the computation
+   * stops between them; what they write must not depend on which of them runs first.
+   */
+  default void inParallel(int count, IntConsumer task) {
+    for (int i = 0; i < count; i++) {
+      check();
+      task.accept(i);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.phenixdb.storage.index.rpi;
+
+import io.phenixdb.storage.index.proximity.GraphBudget;
+import io.phenixdb.storage.index.vector.StructureReader;
+import java.util.function.Supplier;
+
+/** What tells the index methods apart that arrange vectors in a tree of clusters. Immutable. */
+interface TreeMethod {
+  /** The tree over so many vectors. */
+  TreeShape shape(long vectors);
+
+  /**
+   * A codec for a space.
+   *
+   * @param mean near the middle of the vectors
+   * @param residuals row-major differences of a sample of the vectors and their leaves' centroids
+   */
+  VectorCodec train(int dimension, float[] mean, Supplier<float[]> residuals);
+
+  /** The memory for a proximity graph beside the tree; none by default. */
+  default GraphBudget graphBudget() {
+    return new GraphBudget(0);
+  }
+
+  /** Reads a codec that {@link VectorCodec#write} has written. */
+  VectorCodec read(StructureReader in, int dimension);
+}

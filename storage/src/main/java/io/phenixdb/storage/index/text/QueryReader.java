@@ -1,0 +1,34 @@
+package io.phenixdb.storage.index.text;
+
+/** Makes queries of what users type. Stateless. */
+public final class QueryReader {
+  private QueryReader() {}
+
+  /**
+   * The query of a text.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42601 when it breaks the rules of {@link
+   *     QueryMode#OPERATORS}; the other modes take every text. 54000 when it has too many words or
+   *     parentheses.
+   */
+  public static TextQuery read(QueryMode mode, String text, TextAnalyzer analyzer) {
+    return read(new QueryText(mode, text), analyzer);
+  }
+
+  /** The same with its typing errors and synonyms. */
+  public static TextQuery read(QueryText given, TextAnalyzer analyzer) {
+    String text = given.text();
+    QueryWords words = new QueryWords(given, analyzer);
+    TextQuery query =
+        switch (given.mode()) {
+          case NATURAL -> words.any(text);
+          case BOOLEAN -> new BooleanQueryReader(text, words).read();
+          case PLAIN -> IndexQueries.of(TsQueries.plain(text, analyzer));
+          case PHRASE -> IndexQueries.of(TsQueries.phrase(text, analyzer));
+          case WEB -> IndexQueries.of(TsQueries.web(text, analyzer));
+          case OPERATORS -> IndexQueries.of(TsQueries.withOperators(text, analyzer));
+          case LEXEMES -> IndexQueries.of(TsQueries.read(text));
+        };
+    return query == null ? TextQuery.NOTHING : query;
+  }
+}

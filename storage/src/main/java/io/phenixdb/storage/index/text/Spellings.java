@@ -1,0 +1,69 @@
+package io.phenixdb.storage.index.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.lucene.util.automaton.Automata;
+import org.apache.lucene.util.automaton.Automaton;
+import org.apache.lucene.util.automaton.ByteRunAutomaton;
+import org.apache.lucene.util.automaton.LevenshteinAutomata;
+import org.apache.lucene.util.automaton.Operations;
+
+/**
+ * The words that count for a {@link TextQuery.Variants}, as an automaton over their bytes in UTF-8
+ * (Schulz and Mihov, 2002, by Lucene). Immutable.
+ */
+public final class Spellings {
+  /**
+   * What {@link #hopelessLength} says of a word whose beginnings may all lead to one that counts.
+   */
+  public static final int HOPEFUL = Integer.MAX_VALUE;
+
+  private final ByteRunAutomaton automaton;
+
+  private final TextQuery.Variants variants;
+
+  /** The automaton of some variants. */
+  public Spellings(TextQuery.Variants variants) {
+    this.variants = variants;
+    List<Automaton> words =
+        variants.words().stream()
+            .map(word ->
+                variants.edits() == 0
+                    ? Automata.makeString(word)
+                    : new LevenshteinAutomata(word, true).toAutomaton(variants.edits()))
+            .toList();
+    // The words and their lengths are bounded where queries are read.
+    automaton =
+        new ByteRunAutomaton(Operations.determinize(Operations.union(words), Integer.MAX_VALUE));
+  }
+
+  /** What it was made of. */
+  public TextQuery.Variants variants() {
+    return variants;
+  }
+
+  /** Whether a word counts. */
+  public boolean has(String word) {
+    byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
+    return has(bytes, bytes.length);
+  }
+
+  /** The same of the first bytes of an array. */
+  public boolean has(byte[] word, int length) {
+    return automaton.run(word, 0, length);
+  }
+
+  /**
+   * The length of a word's shortest beginning that no word has that counts, or {@link #HOPEFUL}.
+   */
+  public int hopelessLength(byte[] word, int length) {
+    int state = 0;
+    for (int i = 0; i < length; i++) {
+      state = automaton.step(state, word[i] & 0xFF);
+      if (state < 0) {
+        return i + 1;
+      }
+    }
+    return HOPEFUL;
+  }
+}

@@ -1,0 +1,245 @@
+package io.phenixdb.storage.index.text.postings;
+
+import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.index.text.Spellings;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Rows with their words that do not change any more. Thread-safe. */
+final class IndexSegment implements PartView {
+  /** The blocks of shorter lists are made for each search. */
+  private static final int LEAST_WITH_KEPT_BLOCKS = 512;
+
+  /** Words with a hopeless beginning after which a search for the last of them pays. */
+  private static final int WORDS_BEFORE_A_JUMP = 2 * PartWriter.BLOCK;
+
+  private final Words words;
+  private final MemorySegment documents;
+  private final MemorySegment positions;
+  private final RowRuns rows;
+  private final RowRuns.Lookup lookup;
+  private final byte[] lengths;
+  private final long texts;
+  private final long length;
+
+  /** Of the long lists that were searched, by where they begin. */
+  private final Map<Long, PostingBlocks> keptBlocks = new ConcurrentHashMap<>();
+
+  /**
+   * The dictionary, as {@link PartWriter} writes it.
+   *
+   * @param blocks where in {@code bytes} each block of words starts
+   * @param documents where its lists of documents start
+   * @param positions where its lists of positions start
+   */
+  record Words(byte[] bytes, int count, int[] blocks, long[] documents, long[] positions) {
+    long memoryBytes() {
+      return bytes.length + 20L * blocks.length;
+    }
+  }
+
+  IndexSegment(
+      Words words,
+      MemorySegment documents,
+      MemorySegment positions,
+      RowRuns rows,
+      byte[] lengths,
+      long texts,
+      long length) {
+    this.words = words;
+    this.documents = documents;
+    this.positions = positions;
+    this.rows = rows;
+    this.lookup = new RowRuns.Lookup(rows);
+    this.lengths = lengths;
+    this.texts = texts;
+    this.length = length;
+  }
+
+  @Override
+  public int documents() {
+    return lengths.length;
+  }
+
+  /** Rows with a text. */
+  long texts() {
+    return texts;
+  }
+
+  /** Words of all texts. */
+  long length() {
+    return length;
+  }
+
+  Words words() {
+    return words;
+  }
+
+  @Override
+  public RowRuns rows() {
+    return rows;
+  }
+
+  /** Postings of all words, one after the other. */
+  MemorySegment documentBytes() {
+    return documents;
+  }
+
+  MemorySegment positionBytes() {
+    return positions;
+  }
+
+  /** The document of a row, or -1. */
+  int document(long rowId) {
+    return lookup.document(rowId);
+  }
+
+  @Override
+  public byte[] lengths() {
+    return lengths;
+  }
+
+  /** All words in their order. */
+  TermCursor cursor() {
+    return new TermCursor(this, 0);
+  }
+
+  /** Before the first word that is not smaller, or a few words earlier. */
+  private TermCursor near(byte[] word) {
+    return new TermCursor(this, lastBlock(first -> first.compareTo(word) <= 0));
+  }
+
+  /** The last block of words whose first word is early enough, or the first one. */
+  private int lastBlock(Predicate<TermCursor> early) {
+    int from = 0;
+    int to = words.blocks().length;
+    while (from < to) {
+      int middle = (from + to) >>> 1;
+      TermCursor first = new TermCursor(this, middle);
+      first.next();
+      if (early.test(first)) {
+        from = middle + 1;
+      } else {
+        to = middle;
+      }
+    }
+    return Math.max(0, from - 1);
+  }
+
+  @Override
+  public @Nullable WordPostings find(String word, boolean withPositions) {
+    TermCursor cursor = at(word);
+    return cursor == null ? null : cursor.postings(withPositions);
+  }
+
+  private @Nullable TermCursor at(String word) {
+    byte[] wanted = word.getBytes(StandardCharsets.UTF_8);
+    TermCursor cursor = near(wanted);
+    while (cursor.next()) {
+      int order = cursor.compareTo(wanted);
+      if (order >= 0) {
+        return order == 0 ? cursor : null;
+      }
+    }
+    return null;
+  }
+
+  /** How many documents have a word. */
+  int count(String word) {
+    TermCursor cursor = at(word);
+    return cursor == null ? 0 : cursor.count();
+  }
+
+  @Override
+  public List<WordPostings> startingWith(String start) {
+    byte[] wanted = start.getBytes(StandardCharsets.UTF_8);
+    List<WordPostings> found = new ArrayList<>();
+    TermCursor cursor = near(wanted);
+    while (cursor.next()) {
+      if (cursor.startsWith(wanted)) {
+        found.add(cursor.postings(false));
+      } else if (cursor.compareTo(wanted) > 0) {
+        break;
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public List<WordPostings> spelt(Spellings spellings) {
+    List<WordPostings> found = new ArrayList<>();
+    forEach(spellings, word -> found.add(word.postings(false)));
+    return found;
+  }
+
+  /** The sum over the words that count of how many documents have each. */
+  long count(Spellings spellings) {
+    long[] count = {0};
+    forEach(spellings, word -> count[0] += word.count());
+    return count[0];
+  }
+
+  /** Passes over the words with a hopeless beginning, and over whole blocks of them. */
+  private void forEach(Spellings spellings, Consumer<TermCursor> found) {
+    int hopeless = Spellings.HOPEFUL;
+    int passed = 0;
+    TermCursor cursor = cursor();
+    while (cursor.next()) {
+      if (cursor.sharedLength() < hopeless) {
+        passed = 0;
+        hopeless = spellings.hopelessLength(cursor.word(), cursor.wordLength());
+        if (hopeless == Spellings.HOPEFUL && spellings.has(cursor.word(), cursor.wordLength())) {
+          found.accept(cursor);
+        }
+      } else if (++passed == WORDS_BEFORE_A_JUMP) {
+        byte[] start = Arrays.copyOf(cursor.word(), hopeless);
+        int block = lastBlock(first -> first.compareTo(start) <= 0 || first.startsWith(start));
+        cursor = new TermCursor(this, block);
+        cursor.next(); // so many words have that beginning that the block's first one has it, too
+      }
+    }
+  }
+
+  /** The documents with a word, for a search that skips; null when there are none. */
+  @Nullable BlockCursor blocks(String word, WordScore score) {
+    TermCursor cursor = at(word);
+    if (cursor == null) {
+      return null;
+    }
+    Function<Long, PostingBlocks> read =
+        start -> new PostingBlocks(cursor.postings(false), lengths);
+    PostingBlocks blocks =
+        cursor.count() < LEAST_WITH_KEPT_BLOCKS
+            ? read.apply(cursor.documentsAt())
+            : keptBlocks.computeIfAbsent(cursor.documentsAt(), read);
+    return new BlockCursor(documents.asSlice(cursor.documentsAt()), blocks, lengths, score);
+  }
+
+  /** Bytes of the heap. */
+  long memoryBytes() {
+    return words.memoryBytes()
+        + lengths.length
+        + rows.memoryBytes()
+        + keptBlocks.values().stream().mapToLong(PostingBlocks::memoryBytes).sum()
+        + GraphMemory.heapBytes(documents)
+        + GraphMemory.heapBytes(positions);
+  }
+
+  /** Bytes of everything, on the heap or in files. */
+  long sizeBytes() {
+    return words.memoryBytes()
+        + lengths.length
+        + rows.memoryBytes()
+        + documents.byteSize()
+        + positions.byteSize();
+  }
+}

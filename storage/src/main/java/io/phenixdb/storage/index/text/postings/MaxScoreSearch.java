@@ -1,0 +1,146 @@
+package io.phenixdb.storage.index.text.postings;
+
+import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.TextQuery;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the best documents with any of some words without scoring all of them: MaxScore (Turtle and
+ * Flood, 1995) with the best scores of blocks (Ding and Suel, 2011). Confined to one thread.
+ *
+ * <p>For each window of {@link #WINDOW} documents:
+ *
+ * <ol>
+ *   <li>The words are sorted by the best score that they can give there.
+ *   <li>The first ones, as long as they are together below the worst of the best so far, cannot
+ *       make a document one of the best by themselves. Where that is all, the window is done.
+ *   <li>The lists of the other words are read and scored.
+ *   <li>The documents so found are looked up in the lists of the first words, each for as long as
+ *       it can still be among the best.
+ * </ol>
+ */
+final class MaxScoreSearch {
+  private static final int WINDOW = 1 << 12;
+
+  /** More words are not worth sorting for each window. */
+  private static final int MOST_WORDS = 64;
+
+  private final List<String> words;
+  private final List<WordScore> wordScores;
+  private final double[] scores = new double[WINDOW];
+  private final long[] matches = new long[WINDOW / Long.SIZE];
+
+  /** The lists of the part that is searched, in the order of {@link #bounds}. */
+  private final BlockCursor[] cursors;
+
+  /** The best score that each word can give in the window, ascending. */
+  private final double[] bounds;
+
+  private MaxScoreSearch(List<String> words, QueryWeights weights) {
+    this.words = words;
+    this.wordScores =
+        words.stream()
+            .map(word -> new WordScore(weights.bm25(), weights.of(word), Integer.MAX_VALUE))
+            .toList();
+    this.cursors = new BlockCursor[words.size()];
+    this.bounds = new double[words.size()];
+  }
+
+  /** A search, or null where the query is not one for any of a few words. */
+  static @Nullable MaxScoreSearch of(TextQuery query, QueryWeights weights) {
+    List<TextQuery> parts =
+        query instanceof TextQuery.Clauses any && any.must().isEmpty() && any.mustNot().isEmpty()
+            ? any.should()
+            : List.of(query);
+    List<String> words = new ArrayList<>();
+    for (TextQuery part : parts) {
+      if (!(part instanceof TextQuery.Word word) || words.size() == MOST_WORDS) {
+        return null;
+      }
+      words.add(word.word());
+    }
+    return new MaxScoreSearch(words, weights);
+  }
+
+  /** Adds all documents of a part whose scores suffice, ascending. */
+  void run(IndexSegment part, PartSearch.Hits hits) {
+    int count = 0;
+    for (int i = 0; i < words.size(); i++) {
+      BlockCursor cursor = part.blocks(words.get(i), wordScores.get(i));
+      if (cursor != null) {
+        cursors[count++] = cursor;
+      }
+    }
+    for (int from = 0; count > 0 && from < part.documents(); from += WINDOW) {
+      int to = Math.min(part.documents(), from + WINDOW);
+      sort(count, from, to);
+      double least = hits.least();
+      int weak = 0;
+      double weakBound = 0;
+      while (weak < count && weakBound + bounds[weak] < least) {
+        weakBound += bounds[weak++];
+      }
+      if (weak < count) {
+        for (int i = weak; i < count; i++) {
+          cursors[i].addScores(from, to, scores, matches);
+        }
+        complete(from, weak, weakBound, hits);
+      }
+    }
+  }
+
+  /** By insertion: the order seldom changes from one window to the next. */
+  private void sort(int count, int from, int to) {
+    for (int i = 0; i < count; i++) {
+      BlockCursor cursor = cursors[i];
+      double bound = cursor.bestScore(from, to);
+      int place = i;
+      for (; place > 0 && bounds[place - 1] > bound; place--) {
+        bounds[place] = bounds[place - 1];
+        cursors[place] = cursors[place - 1];
+      }
+      bounds[place] = bound;
+      cursors[place] = cursor;
+    }
+  }
+
+  /** Adds what the weak words give to the documents of a window, and clears it. */
+  private void complete(int from, int weak, double weakBound, PartSearch.Hits hits) {
+    double least = hits.least();
+    for (int word = 0; word < matches.length; word++) {
+      for (long rest = matches[word]; rest != 0; rest &= rest - 1) {
+        int place = (word << 6) + Long.numberOfTrailingZeros(rest);
+        double most = completed(from + place, scores[place] + weakBound, weak, least);
+        scores[place] = 0;
+        if (most >= least) {
+          hits.add(from + place, most);
+          least = hits.least();
+        }
+      }
+      matches[word] = 0;
+    }
+  }
+
+  /**
+   * The score of a document, or any number below the least one that counts where it is below that.
+   * Scores add up without rounding, so what is left of the bound at the end is the score.
+   *
+   * @param bound its score with the best scores of all weak words
+   */
+  private double completed(int document, double bound, int weak, double least) {
+    double most = bound;
+    for (int i = weak - 1; i >= 0 && most >= least; i--) {
+      most -= cursors[i].lacks(document) ? bounds[i] : 0;
+    }
+    for (int i = weak - 1; i >= 0 && most >= least && bounds[i] > 0; i--) {
+      BlockCursor cursor = cursors[i];
+      if (!cursor.lacks(document)) {
+        most -= bounds[i];
+        most += cursor.advance(document) == document ? cursor.score() : 0;
+      }
+    }
+    return most;
+  }
+}

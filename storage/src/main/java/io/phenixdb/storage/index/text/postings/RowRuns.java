@@ -1,0 +1,108 @@
+package io.phenixdb.storage.index.text.postings;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+
+/**
+ * The row ids of documents 0, 1, 2, ...: runs in which both ascend by one. Immutable.
+ *
+ * @param rowIds of the first document of each run
+ * @param documents the first one of each run, ascending
+ * @param count of runs
+ * @param size number of documents
+ */
+record RowRuns(long[] rowIds, int[] documents, int count, int size) {
+
+  /** Collects row ids. Confined to one writer; what {@link #runs} returns stays as it is. */
+  static final class Builder {
+    private long[] rowIds = new long[4];
+    private int[] documents = new int[4];
+    private int count;
+    private int size;
+
+    void add(long rowId) {
+      if (count == 0 || rowId != rowIds[count - 1] + size - documents[count - 1]) {
+        if (count == rowIds.length) {
+          rowIds = Arrays.copyOf(rowIds, 2 * count);
+          documents = Arrays.copyOf(documents, 2 * count);
+        }
+        rowIds[count] = rowId;
+        documents[count++] = size;
+      }
+      size++;
+    }
+
+    RowRuns runs() {
+      return new RowRuns(rowIds, documents, count, size);
+    }
+  }
+
+  /** The row id of a document. O(log runs). */
+  long rowId(int document) {
+    int run = Arrays.binarySearch(documents, 0, count, document);
+    if (run < 0) {
+      run = -run - 2;
+    }
+    return rowIds[run] + document - documents[run];
+  }
+
+  private int end(int run) {
+    return run + 1 < count ? documents[run + 1] : size;
+  }
+
+  /** The document of a row id, or -1. O(runs); {@link Lookup} is faster for many. */
+  int document(long rowId) {
+    for (int run = count - 1; run >= 0; run--) {
+      long document = documents[run] + rowId - rowIds[run];
+      if (document >= documents[run] && document < end(run)) {
+        return (int) document;
+      }
+    }
+    return -1;
+  }
+
+  /** The runs in the order of their row ids. */
+  private int[] ordered() {
+    return IntStream.range(0, count)
+        .boxed()
+        .sorted(Comparator.comparingLong(run -> rowIds[run]))
+        .mapToInt(Integer::intValue)
+        .toArray();
+  }
+
+  /** Finds documents by row ids. Immutable. */
+  static final class Lookup {
+    private final RowRuns runs;
+    private final int[] order;
+
+    Lookup(RowRuns runs) {
+      this.runs = runs;
+      this.order = runs.ordered();
+    }
+
+    /** The document of a row id, or -1. O(log runs). */
+    int document(long rowId) {
+      int from = 0;
+      int to = order.length;
+      while (from < to) {
+        int middle = (from + to) >>> 1;
+        if (runs.rowIds[order[middle]] <= rowId) {
+          from = middle + 1;
+        } else {
+          to = middle;
+        }
+      }
+      if (from == 0) {
+        return -1;
+      }
+      int run = order[from - 1];
+      long document = runs.documents[run] + rowId - runs.rowIds[run];
+      return document < runs.end(run) ? (int) document : -1;
+    }
+  }
+
+  long memoryBytes() {
+    return 12L * rowIds.length;
+  }
+}

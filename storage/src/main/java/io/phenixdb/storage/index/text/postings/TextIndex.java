@@ -1,0 +1,318 @@
+package io.phenixdb.storage.index.text.postings;
+
+import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.index.text.CorpusStatistics;
+import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.TextAnalyzer;
+import io.phenixdb.storage.index.text.TextQuery;
+import io.phenixdb.storage.index.vector.NearestRows;
+import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds rows by the words of their texts. Thread-safe: one writer, one thread that maintains it,
+ * any number of searches. The lock is held for as long as it takes to enter a row's words or to
+ * look up those of a query, not while texts are taken apart or scored.
+ */
+public final class TextIndex {
+  private final TextAnalyzer analyzer;
+  private final GraphMemory memory;
+  private final Object lock = new Object();
+
+  /** Guarded by the lock, as everything below. */
+  private List<Part> parts = List.of();
+
+  private IndexBuffer fresh = new IndexBuffer();
+  private BitSet freshRemoved = new BitSet();
+  private long changes;
+
+  /**
+   * Frozen rows.
+   *
+   * @param removed documents of rows that are gone; guarded by the lock
+   */
+  record Part(IndexSegment rows, BitSet removed) {
+    int live() {
+      return rows.documents() - removed.cardinality();
+    }
+  }
+
+  /** An empty index. */
+  public TextIndex(TextAnalyzer analyzer, GraphMemory memory) {
+    this.analyzer = analyzer;
+    this.memory = memory;
+  }
+
+  /** Takes the texts apart that are given to the index, and those of queries. */
+  public TextAnalyzer analyzer() {
+    return analyzer;
+  }
+
+  /**
+   * Adds a row.
+   *
+   * @param texts of the indexed columns
+   */
+  public void add(long rowId, @Nullable String... texts) {
+    RowWords words = new RowWords(rowId, analyzer, texts);
+    synchronized (lock) {
+      fresh.add(words);
+      changes++;
+      if (fresh.isFull()) {
+        freeze();
+      }
+    }
+  }
+
+  private void freeze() {
+    if (fresh.documents() > 0) {
+      List<Part> more = new ArrayList<>(parts);
+      more.add(new Part(fresh.freeze(memory), freshRemoved));
+      parts = List.copyOf(more);
+      fresh = new IndexBuffer();
+      freshRemoved = new BitSet();
+    }
+  }
+
+  /** Forgets a row that nobody can see any more; nothing happens when it is not there. */
+  public void remove(long rowId) {
+    synchronized (lock) {
+      int document = fresh.rows().document(rowId);
+      if (document >= 0) {
+        freshRemoved.set(document);
+        return;
+      }
+      for (Part part : parts) {
+        document = part.rows.document(rowId);
+        if (document >= 0) {
+          part.removed.set(document);
+          return;
+        }
+      }
+    }
+  }
+
+  /**
+   * What the words of a query count now. Rows that are gone count until their part is merged, as
+   * they do in Lucene.
+   */
+  public QueryWeights weights(TextQuery query) {
+    return statistics().weights(query);
+  }
+
+  /** The statistics of the texts that are there now. */
+  public CorpusStatistics statistics() {
+    PartCounts counts;
+    long texts;
+    long length;
+    synchronized (lock) {
+      counts = new PartCounts(parts.stream().map(Part::rows).toList(), fresh, lock);
+      texts = fresh.texts();
+      length = fresh.length();
+    }
+    for (IndexSegment part : counts.frozen()) {
+      texts += part.texts();
+      length += part.length();
+    }
+    return new CorpusStatistics(texts, length, counts);
+  }
+
+  /**
+   * Searches the rows that are there now.
+   *
+   * @param skipping searches the frozen parts, unless it is null
+   * @param hits makes what takes the documents of a part with some rows
+   */
+  private void search(
+      TextQuery query,
+      QueryWeights weights,
+      @Nullable MaxScoreSearch skipping,
+      Function<RowRuns, PartSearch.Hits> hits) {
+    List<Part> frozen;
+    PartSearch latest;
+    synchronized (lock) {
+      frozen = parts;
+      latest = new PartSearch(fresh, query, weights);
+    }
+    latest.run(hits.apply(latest.rows()));
+    for (Part part : frozen) {
+      if (skipping == null) {
+        new PartSearch(part.rows, query, weights).run(hits.apply(part.rows.rows()));
+      } else {
+        skipping.run(part.rows, hits.apply(part.rows.rows()));
+      }
+    }
+  }
+
+  /**
+   * The rows that match best, best first; of equal scores the smaller row ids.
+   *
+   * @param limit most rows
+   * @param filter rows that count; asked about those alone whose scores suffice
+   */
+  public TextMatches best(TextQuery query, QueryWeights weights, int limit, RowFilter filter) {
+    NearestRows best = new NearestRows(limit);
+    search(query, weights, MaxScoreSearch.of(query, weights), rows -> new Best(rows, filter, best));
+    VectorMatches found = best.drain(rank -> -rank, 0, 0);
+    return new TextMatches(found.rowIds(), found.distances(), found.count());
+  }
+
+  private record Best(RowRuns rows, RowFilter filter, NearestRows best) implements PartSearch.Hits {
+    @Override
+    public double least() {
+      return -best.bound();
+    }
+
+    @Override
+    public void add(int document, double score) {
+      long rowId = rows.rowId(document);
+      if (best.wants(-score, rowId) && filter.accepts(rowId)) {
+        best.offer(-score, rowId);
+      }
+    }
+  }
+
+  /** All rows that match. */
+  public TextMatches all(TextQuery query, QueryWeights weights, RowFilter filter) {
+    Collected found = new Collected();
+    search(query, weights, null, rows -> new All(rows, filter, found));
+    return new TextMatches(found.rowIds, found.scores, found.count);
+  }
+
+  private record All(RowRuns rows, RowFilter filter, Collected found) implements PartSearch.Hits {
+    @Override
+    public double least() {
+      return 0;
+    }
+
+    @Override
+    public void add(int document, double score) {
+      long rowId = rows.rowId(document);
+      if (filter.accepts(rowId)) {
+        found.add(rowId, score);
+      }
+    }
+  }
+
+  private static final class Collected {
+    private long[] rowIds = new long[64];
+    private double[] scores = new double[64];
+    private int count;
+
+    void add(long rowId, double score) {
+      if (count == rowIds.length) {
+        rowIds = Arrays.copyOf(rowIds, 2 * count);
+        scores = Arrays.copyOf(scores, 2 * count);
+      }
+      rowIds[count] = rowId;
+      scores[count++] = score;
+    }
+  }
+
+  /** Background work: merges parts, as long as that pays. */
+  public void maintain() {
+    for (List<Part> due = due(); !due.isEmpty(); due = due()) {
+      merge(due);
+    }
+  }
+
+  private List<Part> due() {
+    synchronized (lock) {
+      return MergePolicy.due(parts);
+    }
+  }
+
+  private void merge(List<Part> due) {
+    List<PartMerger.Input> inputs = new ArrayList<>();
+    synchronized (lock) {
+      for (Part part : due) {
+        inputs.add(new PartMerger.Input(part.rows, (BitSet) part.removed.clone()));
+      }
+    }
+    Part merged = new Part(PartMerger.merge(inputs, memory), new BitSet());
+    synchronized (lock) {
+      for (int i = 0; i < due.size(); i++) {
+        BitSet since = (BitSet) due.get(i).removed.clone();
+        since.andNot(inputs.get(i).removed());
+        RowRuns rows = due.get(i).rows.rows();
+        since.stream().forEach(old -> merged.removed.set(merged.rows.document(rows.rowId(old))));
+      }
+      List<Part> left = new ArrayList<>(parts);
+      left.removeIf(part -> due.stream().anyMatch(gone -> gone == part));
+      if (merged.rows.documents() > 0) {
+        left.add(merged);
+      }
+      parts = List.copyOf(left);
+    }
+  }
+
+  /** Rows added since it was made. */
+  public long changes() {
+    synchronized (lock) {
+      return changes;
+    }
+  }
+
+  /** Rows in it, those without a text too. */
+  public long size() {
+    synchronized (lock) {
+      long size = fresh.documents() - freshRemoved.cardinality();
+      for (Part part : parts) {
+        size += part.live();
+      }
+      return size;
+    }
+  }
+
+  /** All rows as frozen parts, for whoever writes them to a file. */
+  List<IndexSegment> frozen() {
+    synchronized (lock) {
+      freeze();
+      return parts.stream().map(Part::rows).toList();
+    }
+  }
+
+  /** Takes parts of a file into an empty index, but for the rows that are gone since. */
+  void restore(List<IndexSegment> saved, RowFilter standing) {
+    List<Part> restored = new ArrayList<>();
+    for (IndexSegment part : saved) {
+      BitSet removed = new BitSet();
+      for (int document = 0; document < part.documents(); document++) {
+        if (!standing.accepts(part.rows().rowId(document))) {
+          removed.set(document);
+        }
+      }
+      restored.add(new Part(part, removed));
+    }
+    synchronized (lock) {
+      parts = List.copyOf(restored);
+    }
+  }
+
+  /** Gives the {@link WordDigest} of each row. */
+  public void digests(WordDigest.Consumer rows) {
+    frozen().forEach(part -> WordDigest.forEach(part, rows));
+  }
+
+  /** Bytes of the heap. */
+  public long memoryBytes() {
+    synchronized (lock) {
+      long bytes = fresh.memoryBytes();
+      for (Part part : parts) {
+        bytes += part.rows.memoryBytes();
+      }
+      return bytes;
+    }
+  }
+
+  /** Bytes of all posting lists and dictionaries, on the heap or in files. */
+  public long sizeBytes() {
+    return frozen().stream().mapToLong(IndexSegment::sizeBytes).sum();
+  }
+}

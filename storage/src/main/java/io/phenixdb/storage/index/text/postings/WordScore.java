@@ -1,0 +1,42 @@
+package io.phenixdb.storage.index.text.postings;
+
+import io.phenixdb.storage.index.text.Bm25;
+
+/**
+ * What one word of a query counts in documents. The scores of the usual frequencies are kept, as a
+ * division is slow. Confined to one thread.
+ */
+final class WordScore {
+  private static final int MOST_KEPT_FREQUENCY = 2;
+
+  private final Bm25 bm25;
+  private final double weight;
+
+  /** By frequency and length code; 0 where it has not been asked for. */
+  private final double[] kept;
+
+  /**
+   * Scores of a word.
+   *
+   * @param documents how many may be asked about; nothing is kept for a few
+   */
+  WordScore(Bm25 bm25, double weight, int documents) {
+    int places = MOST_KEPT_FREQUENCY << Byte.SIZE;
+    this.kept = new double[documents < places ? 0 : places];
+    this.bm25 = bm25;
+    this.weight = weight;
+  }
+
+  double of(int frequency, int lengthCode) {
+    if (frequency > MOST_KEPT_FREQUENCY || kept.length == 0) {
+      return bm25.score(weight, frequency, lengthCode);
+    }
+    int place = (frequency - 1) << Byte.SIZE | lengthCode;
+    double score = kept[place];
+    if (score == 0) {
+      score = bm25.score(weight, frequency, lengthCode);
+      kept[place] = score;
+    }
+    return score;
+  }
+}

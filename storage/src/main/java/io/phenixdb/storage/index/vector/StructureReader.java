@@ -1,0 +1,144 @@
+package io.phenixdb.storage.index.vector;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
+
+/**
+ * Reads what a {@link StructureWriter} has written, in the same order. Every frame is compared with
+ * its checksum before a number of it is returned; what does not fit is XX001 with the file and the
+ * offset. Confined to one thread.
+ */
+public final class StructureReader {
+  private final Source source;
+  private final String location;
+  private final long sizeBytes;
+  private long offset;
+  private ByteBuffer frame = ByteBuffer.allocate(0);
+
+  /** The bytes of a file. */
+  @FunctionalInterface
+  public interface Source {
+    /**
+     * Some bytes.
+     *
+     * @throws DatabaseException XX001 when the file is shorter or missing
+     */
+    ByteBuffer read(long offsetBytes, int lengthBytes);
+  }
+
+  /**
+   * A reader from the start of a file.
+   *
+   * @param location the file, for messages
+   */
+  public StructureReader(Source source, String location, long sizeBytes) {
+    this.source = source;
+    this.location = location;
+    this.sizeBytes = sizeBytes;
+  }
+
+  /** Bytes of the file: about what its content takes in memory. */
+  public long sizeBytes() {
+    return sizeBytes;
+  }
+
+  /** The error for a structure that cannot be right. */
+  public DatabaseException damaged(String what) {
+    return new DatabaseException(
+        SqlState.DATA_CORRUPTED, location + " is damaged at offset " + offset + ": " + what);
+  }
+
+  private ByteBuffer next() {
+    if (!frame.hasRemaining()) {
+      ByteBuffer header =
+          source.read(offset, StructureWriter.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+      int length = header.getInt();
+      int checksum = header.getInt();
+      if (length < 1 || length > StructureWriter.FRAME_BYTES) {
+        throw damaged("a frame of " + length + " bytes");
+      }
+      ByteBuffer payload = source.read(offset + StructureWriter.HEADER_BYTES, length);
+      CRC32C crc = new CRC32C();
+      crc.update(payload.duplicate());
+      if ((int) crc.getValue() != checksum) {
+        throw damaged("a frame has another checksum than it says");
+      }
+      frame = payload.order(ByteOrder.LITTLE_ENDIAN);
+      offset += StructureWriter.HEADER_BYTES + length;
+    }
+    return frame;
+  }
+
+  private ByteBuffer next(int bytes) {
+    if (next().remaining() < bytes) {
+      throw damaged("a number is cut in two");
+    }
+    return frame;
+  }
+
+  /** The next number of 32 bits. */
+  public int readInt() {
+    return next(Integer.BYTES).getInt();
+  }
+
+  /** The next number of 32 bits, which must be from {@code least} to {@code most}. */
+  public int readInt(int least, int most) {
+    int value = readInt();
+    if (value < least || value > most) {
+      throw damaged(value + " is not between " + least + " and " + most);
+    }
+    return value;
+  }
+
+  /** The next number of 64 bits. */
+  public long readLong() {
+    return next(Long.BYTES).getLong();
+  }
+
+  /** The next number of double precision. */
+  public double readDouble() {
+    return next(Double.BYTES).getDouble();
+  }
+
+  /** Fills the first places of an array. */
+  public void readBytes(byte[] into, int count) {
+    for (int at = 0; at < count; ) {
+      int part = Math.min(count - at, next(1).remaining());
+      frame.get(into, at, part);
+      at += part;
+    }
+  }
+
+  /** Fills the first places of an array. */
+  public void readInts(int[] into, int count) {
+    for (int at = 0; at < count; ) {
+      int part = Math.min(count - at, next(Integer.BYTES).remaining() / Integer.BYTES);
+      frame.asIntBuffer().get(into, at, part);
+      frame.position(frame.position() + part * Integer.BYTES);
+      at += part;
+    }
+  }
+
+  /** Fills the first places of an array. */
+  public void readLongs(long[] into, int count) {
+    for (int at = 0; at < count; ) {
+      int part = Math.min(count - at, next(Long.BYTES).remaining() / Long.BYTES);
+      frame.asLongBuffer().get(into, at, part);
+      frame.position(frame.position() + part * Long.BYTES);
+      at += part;
+    }
+  }
+
+  /** Fills the first places of an array. */
+  public void readFloats(float[] into, int count) {
+    for (int at = 0; at < count; ) {
+      int part = Math.min(count - at, next(Float.BYTES).remaining() / Float.BYTES);
+      frame.asFloatBuffer().get(into, at, part);
+      frame.position(frame.position() + part * Float.BYTES);
+      at += part;
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.phenixdb.storage.index.vector;
+
+/**
+ * How far an index is, and what it knows about its searches of one accuracy.
+ *
+ * @param state what it is doing
+ * @param inStructure entries that are part of the structure, the others are ranked one by one
+ * @param measuredRecall the share of the true neighbours found when the index last measured itself;
+ *     1 where searches are exact, NaN before a measurement
+ * @param effort leaves, candidates or lists that a search for ten rows looks at; 0 where it ranks
+ *     every vector
+ */
+public record VectorIndexStatus(State state, long inStructure, double measuredRecall, int effort) {
+
+  /** What an index is doing. */
+  public enum State {
+    /** Moving vectors into the structure: searches are right, but slower. */
+    BUILDING,
+    /** Everything is in the structure; how hard to search is assumed until it is measured. */
+    MEASURING,
+    /** Built and measured, or small enough to be searched exactly. */
+    READY
+  }
+
+  /** An index that ranks every vector. */
+  public static VectorIndexStatus exact(long entries) {
+    return new VectorIndexStatus(State.READY, entries, 1, 0);
+  }
+}

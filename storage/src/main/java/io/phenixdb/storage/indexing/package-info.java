@@ -1,9 +1,0 @@
-/**
- * The interfaces that derived indexes implement to follow the commits of their tables.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.storage.indexing;
-
-import org.jspecify.annotations.NullMarked;

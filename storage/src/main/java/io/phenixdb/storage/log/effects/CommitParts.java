@@ -1,0 +1,146 @@
+package io.phenixdb.storage.log.effects;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.log.LogPosition;
+import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a commit until all have come. Those of a large one go into files, where its rows
+ * stay. Confined to one thread.
+ */
+public final class CommitParts {
+  private static final long MAX_HELD_BYTES = 32L << 20;
+
+  private final @Nullable ScratchFiles files;
+  private final long maxHeldBytes;
+  private final List<MemorySegment> stored = new ArrayList<>();
+
+  /** Whose rows each of them has. */
+  private final List<String> storedSchemas = new ArrayList<>();
+
+  private final List<LogRecord> held = new ArrayList<>();
+  private long heldBytes;
+  private @Nullable LogRecord first;
+  private long epoch;
+
+  /**
+   * No records yet.
+   *
+   * @param files null where everything must stay in memory
+   */
+  public CommitParts(@Nullable ScratchFiles files) {
+    this(files, MAX_HELD_BYTES);
+  }
+
+  CommitParts(@Nullable ScratchFiles files, long maxHeldBytes) {
+    this.files = files;
+    this.maxHeldBytes = maxHeldBytes;
+  }
+
+  /** Whether there is none. */
+  public boolean isEmpty() {
+    return first == null;
+  }
+
+  /**
+   * Whether a record continues the commit that has begun here. Ids of transactions start anew with
+   * each opening, and what a crash has cut off is still in the log.
+   */
+  public boolean belongs(LogPosition position, LogRecord next) {
+    return first != null
+        && first.transactionId() == next.transactionId()
+        && epoch == position.epoch();
+  }
+
+  /** Whether the commit changes the catalog. */
+  public boolean changeCatalog() {
+    return first != null && EffectsCodec.changesCatalog(first);
+  }
+
+  /** Adds the next record. */
+  public void add(LogPosition position, LogRecord next) {
+    if (heldBytes > maxHeldBytes && files != null) {
+      store(files);
+    }
+    if (first == null) {
+      first = next;
+      epoch = position.epoch();
+    }
+    held.add(next);
+    heldBytes += next.payload().length;
+  }
+
+  private void store(ScratchFiles to) {
+    MemorySegment file;
+    try {
+      file =
+          to.write(out -> {
+            for (LogRecord part : held) {
+              out.putBytes(part.payload(), 0, part.payload().length);
+            }
+          });
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot write a large commit to a temporary file", e);
+    }
+    long from = 0;
+    for (LogRecord part : held) {
+      stored.add(file.asSlice(from, part.payload().length));
+      storedSchemas.add(part.schema());
+      from += part.payload().length;
+    }
+    held.clear();
+    heldBytes = 0;
+  }
+
+  /**
+   * The effects of the commit, whose last record has been added.
+   *
+   * @param catalog the catalog just before it
+   */
+  public CommitEffects effects(CatalogVersion catalog) {
+    return EffectsCodec.decode(stored, held, catalog);
+  }
+
+  /** The records, made again of what is in files. */
+  public Iterator<LogRecord> records() {
+    LogRecord begun = Objects.requireNonNull(first);
+    Stream<LogRecord> fromFiles =
+        IntStream.range(0, stored.size())
+            .mapToObj(i ->
+                begun
+                    .with(stored.get(i).toArray(ValueLayout.JAVA_BYTE), begun.sealed())
+                    .of(storedSchemas.get(i)));
+    return Stream.concat(fromFiles, held.stream()).iterator();
+  }
+
+  /** Whether some are in files: together they may not fit into the memory. */
+  public boolean isStored() {
+    return !stored.isEmpty();
+  }
+
+  /** The last record. */
+  public LogRecord last() {
+    return held.getLast();
+  }
+
+  /** Forgets the records. */
+  public void clear() {
+    stored.clear();
+    storedSchemas.clear();
+    held.clear();
+    heldBytes = 0;
+    first = null;
+  }
+}

@@ -1,0 +1,37 @@
+package io.phenixdb.storage.log.effects;
+
+import java.util.List;
+
+/**
+ * What a commit does to one table.
+ *
+ * @param ended the versions that it deletes or replaces
+ * @param inserted the new versions, ascending by row id
+ * @param schema of the table; empty where nobody needs to know
+ */
+public record TableEffects(
+    long tableId, EndedRows ended, List<InsertedRows> inserted, String schema) {
+
+  /** Effects that nobody is going to write to a log. */
+  public TableEffects(long tableId, EndedRows ended, List<InsertedRows> inserted) {
+    this(tableId, ended, inserted, "");
+  }
+
+  public TableEffects {
+    inserted = List.copyOf(inserted);
+  }
+
+  /** Number of new row versions. */
+  public long insertedCount() {
+    long sum = 0;
+    for (int i = 0; i < inserted.size(); i++) {
+      sum += inserted.get(i).count();
+    }
+    return sum;
+  }
+
+  /** Whether this is more than should be in memory at once. */
+  boolean isLarge() {
+    return ended.count() > 1 << 20 || inserted.stream().anyMatch(InsertedRows::isStored);
+  }
+}

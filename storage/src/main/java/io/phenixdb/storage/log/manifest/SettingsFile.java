@@ -1,0 +1,153 @@
+package io.phenixdb.storage.log.manifest;
+
+import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.OperationSetting;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.TextInput;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * {@code settings.properties} in a database directory: lines of {@code name = value}, {@code #} for
+ * comments, which hold whoever opens the directory. Written by people, read at opening. Stateless.
+ */
+public final class SettingsFile {
+  /** Its name in the database directory. */
+  public static final String NAME = "settings.properties";
+
+  private static final Set<String> OPERATIONS =
+      Arrays.stream(OperationSetting.values())
+          .map(OperationSetting::label)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private SettingsFile() {}
+
+  /**
+   * What the files of a directory say.
+   *
+   * @param given the options with what people have written
+   * @param written the settings that they have written
+   * @param kept what ALTER SYSTEM has set
+   * @param current the options with both
+   */
+  public record Settings(
+      OperationOptions given,
+      Set<OperationSetting> written,
+      Map<String, String> kept,
+      OperationOptions current) {
+
+    /** Those of a database without files. */
+    public static Settings of(OperationOptions options) {
+      return new Settings(options, Set.of(), Map.of(), options);
+    }
+  }
+
+  /**
+   * The settings of a directory.
+   *
+   * @param options what holds where the files say nothing
+   * @throws DatabaseException 22023 naming file and line for a name or value that means nothing
+   */
+  public static Settings read(Disk disk, Path directory, OperationOptions options) {
+    Reader given = new Reader(options, directory);
+    Set<OperationSetting> written = EnumSet.noneOf(OperationSetting.class);
+    lines(
+        disk,
+        directory.resolve(NAME),
+        (name, value) -> {
+          given.set(name, unquoted(value));
+          written.add(OperationSetting.named(name));
+        });
+    Reader current = new Reader(given.options, directory);
+    lines(
+        disk,
+        directory.resolve(KeptSettings.NAME),
+        (name, value) -> {
+          if (OPERATIONS.contains(name)) {
+            current.set(name, value);
+          }
+        });
+    return new Settings(
+        given.options, written, KeptSettings.read(disk, directory), current.options);
+  }
+
+  /**
+   * The options as they are, but for what reading needs to know, with what ALTER SYSTEM has set for
+   * others than the engine.
+   */
+  public static Settings forReading(Disk disk, Path directory, OperationOptions options) {
+    Settings all = read(disk, directory, options);
+    OperationOptions heeded =
+        options.withRemote(all.current().remote()).withEncryptionKey(all.current().encryptionKey());
+    return new Settings(heeded, Set.of(), all.kept(), heeded);
+  }
+
+  /** Options to which a file adds. */
+  private static final class Reader {
+    private OperationOptions options;
+    private final Path directory;
+
+    Reader(OperationOptions options, Path directory) {
+      this.options = options;
+      this.directory = directory;
+    }
+
+    void set(String name, String value) {
+      options = OperationSetting.named(name).set(options, value, directory);
+    }
+  }
+
+  /** Hands over the names and values of a file, if there is one. */
+  static void lines(Disk disk, Path file, BiConsumer<String, String> consumer) {
+    if (!disk.exists(file)) {
+      return;
+    }
+    List<String> lines;
+    try (BufferedReader text = new BufferedReader(new TextInput(disk.stream(file)))) {
+      lines = text.readAllLines();
+    } catch (TextInput.UnreadableTextException e) {
+      throw new DatabaseException(SqlState.INVALID_ARGUMENT, file + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new DatabaseException(
+          SqlState.IO_ERROR, "cannot read " + file + ": " + e.getMessage(), e);
+    }
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (!line.isEmpty() && !line.startsWith("#")) {
+        try {
+          accept(line, consumer);
+        } catch (DatabaseException | IllegalArgumentException e) {
+          throw new DatabaseException(
+              SqlState.INVALID_ARGUMENT, file + " line " + (i + 1) + ": " + e.getMessage(), e);
+        }
+      }
+    }
+  }
+
+  private static void accept(String line, BiConsumer<String, String> consumer) {
+    int equals = line.indexOf('=');
+    if (equals < 1) {
+      throw new IllegalArgumentException("\"" + line + "\" is no setting; write name = value");
+    }
+    consumer.accept(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+  }
+
+  /** A value without the quotes that other formats want around it. */
+  private static String unquoted(String written) {
+    boolean quoted =
+        written.length() > 1
+            && (written.charAt(0) == '"' || written.charAt(0) == '\'')
+            && written.charAt(written.length() - 1) == written.charAt(0);
+    return quoted ? written.substring(1, written.length() - 1) : written;
+  }
+}

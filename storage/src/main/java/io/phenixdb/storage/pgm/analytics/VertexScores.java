@@ -1,4 +1,0 @@
-package io.phenixdb.storage.pgm.analytics;
-
-/** A score for each of {@code count} vertices, ascending by vertex id. */
-public record VertexScores(int[] vertices, double[] scores, int count) {}

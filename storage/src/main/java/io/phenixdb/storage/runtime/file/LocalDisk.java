@@ -1,0 +1,226 @@
+package io.phenixdb.storage.runtime.file;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local file system. Stateless.
+ *
+ * <p>An interrupt of the calling thread would close a {@link FileChannel} and fail what it does,
+ * and whoever commits does so on a thread of his own program. So reads and writes go through {@link
+ * RandomAccessFile}, syncs and locks through {@link AsynchronousFileChannel}, which no interrupt
+ * closes, and mappings through {@link UninterruptedMapping}.
+ */
+public final class LocalDisk implements Disk {
+  private final boolean syncsFolders;
+
+  /** The file system of this machine. */
+  public LocalDisk() {
+    this(System.getProperty("os.name"));
+  }
+
+  LocalDisk(String operatingSystem) {
+    // Windows refuses to open a folder as a file. NTFS journals the changes of folders itself.
+    this.syncsFolders = !operatingSystem.startsWith("Windows");
+  }
+
+  @Override
+  public boolean exists(Path path) {
+    return Files.exists(path);
+  }
+
+  @Override
+  public boolean isFolder(Path path) {
+    return Files.isDirectory(path);
+  }
+
+  @Override
+  public List<Path> entries(Path folder) throws IOException {
+    List<Path> paths = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      entries.forEach(paths::add);
+    }
+    paths.sort(null);
+    return paths;
+  }
+
+  @Override
+  public void createFolders(Path folder) throws IOException {
+    Deque<Path> missing = new ArrayDeque<>();
+    for (Path at = folder.toAbsolutePath(); at != null && !Files.isDirectory(at); ) {
+      missing.push(at);
+      at = at.getParent();
+    }
+    Files.createDirectories(folder);
+    for (Path created : missing) {
+      syncFolder(Objects.requireNonNull(created.getParent()));
+    }
+  }
+
+  @Override
+  public DiskFile create(Path file) throws IOException {
+    RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
+    try {
+      opened.setLength(0);
+      return new LocalFile(opened, syncs(file));
+    } catch (IOException e) {
+      opened.close();
+      throw e;
+    }
+  }
+
+  /**
+   * A second handle that only syncs, which makes the file's content durable whoever wrote it. Of
+   * all channels of the JDK only this kind is not closed when the calling thread is interrupted,
+   * and committers sync on their own threads.
+   */
+  private static AsynchronousFileChannel syncs(Path file) throws IOException {
+    return AsynchronousFileChannel.open(file, StandardOpenOption.WRITE);
+  }
+
+  @Override
+  public DiskFile open(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      throw new NoSuchFileException(file.toString());
+    }
+    RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
+    try {
+      return new LocalFile(opened, syncs(file));
+    } catch (IOException e) {
+      opened.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public long sizeBytes(Path file) throws IOException {
+    return Files.size(file);
+  }
+
+  @Override
+  public MemorySegment map(Path file) throws IOException {
+    return UninterruptedMapping.of(() -> {
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto());
+      }
+    });
+  }
+
+  @Override
+  public byte[] read(Path file, long offsetBytes, int lengthBytes) throws IOException {
+    byte[] bytes = new byte[lengthBytes];
+    try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "r")) {
+      if (offsetBytes < 0 || offsetBytes + lengthBytes > opened.length()) {
+        throw new EOFException(file + " has no " + lengthBytes + " bytes at " + offsetBytes);
+      }
+      opened.seek(offsetBytes);
+      opened.readFully(bytes);
+    }
+    return bytes;
+  }
+
+  @Override
+  public InputStream stream(Path file) throws IOException {
+    return Files.newInputStream(file);
+  }
+
+  @Override
+  public void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  @Override
+  public boolean link(Path file, Path name) {
+    try {
+      Files.createLink(name, file);
+      return true;
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void linkFolder(Path folder, Path name) throws IOException {
+    try {
+      Files.createSymbolicLink(name, folder.toAbsolutePath());
+    } catch (UnsupportedOperationException e) {
+      throw new IOException("folders cannot be linked here: " + name, e);
+    }
+  }
+
+  @Override
+  public void delete(Path file) throws IOException {
+    Files.deleteIfExists(file);
+  }
+
+  @Override
+  public void syncFolder(Path folder) throws IOException {
+    if (!syncsFolders) {
+      if (!Files.isDirectory(folder)) {
+        throw new NoSuchFileException(folder.toString());
+      }
+      return;
+    }
+    try (AsynchronousFileChannel channel =
+        AsynchronousFileChannel.open(folder, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  @Override
+  public @Nullable DiskLock lock(Path file) throws IOException {
+    return LocalLock.take(file);
+  }
+
+  private static final class LocalFile implements DiskFile {
+    private final RandomAccessFile file;
+    private final AsynchronousFileChannel syncs;
+
+    LocalFile(RandomAccessFile file, AsynchronousFileChannel syncs) {
+      this.file = file;
+      this.syncs = syncs;
+    }
+
+    @Override
+    public void write(long offsetBytes, byte[] bytes, int start, int count) throws IOException {
+      file.seek(offsetBytes);
+      file.write(bytes, start, count);
+    }
+
+    @Override
+    public void force() throws IOException {
+      syncs.force(false);
+    }
+
+    @Override
+    public long sizeBytes() throws IOException {
+      return file.length();
+    }
+
+    @Override
+    public void close() throws IOException {
+      try (AsynchronousFileChannel ending = syncs) {
+        assert ending == syncs;
+        file.close();
+      }
+    }
+  }
+}

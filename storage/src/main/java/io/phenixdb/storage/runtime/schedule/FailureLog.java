@@ -1,0 +1,43 @@
+package io.phenixdb.storage.runtime.schedule;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the 1st, 2nd, 4th, 8th... repetition of a task's failure. Confined to the task's thread. */
+final class FailureLog {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Scheduler.class);
+
+  private final String name;
+  private String last = "";
+  private long repeated;
+
+  FailureLog(String name) {
+    this.name = name;
+  }
+
+  void failed(Throwable failure) {
+    try {
+      String reason = failure.toString();
+      repeated = reason.equals(last) ? repeated + 1 : 1;
+      last = reason;
+      if (Long.bitCount(repeated) != 1) {
+        return;
+      }
+      if (failure instanceof Error) {
+        LOGGER.error("{} failed {} times and will be tried again", name, repeated, failure);
+      } else {
+        LOGGER.warn("{} failed {} times and will be tried again: {}", name, repeated, reason);
+      }
+    } catch (Throwable outOfMemory) {
+      last = ""; // The failure is counted, and the next one is logged.
+    }
+  }
+
+  void succeeded() {
+    if (repeated > 0) {
+      repeated = 0;
+      last = "";
+      LOGGER.info("{} works again", name);
+    }
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * The scheduler of periodic background work. Uses nothing else of the database.
+ *
+ * <p>Internal: not part of the public API.
+ */
+@NullMarked
+package io.phenixdb.storage.runtime.schedule;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The scheduler of periodic background work. Uses nothing else of the database.
- *
- * <p>Internal: not part of the public API.
- */
-@NullMarked
-package io.phenixdb.storage.schedule;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package io.phenixdb.storage.shard.distributed;
+
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
+import io.phenixdb.storage.runtime.protocol.WireName;
+import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.CommitParty;
+import io.phenixdb.storage.transaction.ConstraintRows;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+
+/** A branch at its shard's leader, as the coordinator calls it. */
+@WireName("BranchService")
+interface BranchService {
+  /** Begins the branch; false if this node does not lead the shard. */
+  @MethodId(1850027892)
+  boolean begin(int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait);
+
+  @MethodId(1861125188)
+  Transaction transaction();
+
+  @MethodId(-89975448)
+  BranchOperations operations();
+
+  /** As {@link Transaction#setCaller}, with a caller that is unique in the cluster. */
+  @Pipelined
+  @MethodId(21361638)
+  void setCaller(String caller, boolean ofOneStatement);
+
+  /** Runs an encoded {@link ShardTask}, which is cancelled when a future completes. */
+  @MethodId(1680089098)
+  BatchCursor run(byte[] task, CompletableFuture<Void> unwanted);
+
+  /**
+   * Commits a transaction that has no other participant, and returns its timestamp.
+   *
+   * @param catalogVersion that the coordinator has validated against
+   * @param newerCatalog validates against the shard's version if that is another
+   */
+  @MethodId(-2056318074)
+  long commitAlone(long catalogVersion, LongConsumer newerCatalog);
+
+  /**
+   * Locks the shard's sequencer until {@link #log} or the end.
+   *
+   * @param validate whether to validate at once, without the other participants
+   */
+  @MethodId(-1885991889)
+  CommitProtocol.Vote lock(long intentId, boolean validate);
+
+  /** This shard, for the validation of the others. */
+  @MethodId(603453964)
+  CommitParty party();
+
+  /** Validates while all participants are locked. */
+  @MethodId(330415089)
+  void validate(CommitParty others);
+
+  /**
+   * Appends the intent and the branch to the log and unlocks. It completes when a quorum has them.
+   */
+  @MethodId(2001991726)
+  CompletableFuture<Void> log(Intent intent);
+
+  /**
+   * Locks, validates and logs in one call, as the last participant.
+   *
+   * @param others the agreement of the other participants, which are locked
+   * @return the intent, which they have to log too
+   */
+  @MethodId(2065183380)
+  Intent lockAndLog(CommitProtocol.Agreement others);
+
+  /** Completes when a quorum has the intent of the next {@link #lockAndLog}. */
+  @Pipelined
+  @MethodId(-1936385282)
+  CompletableFuture<Void> logged();
+
+  /** All participants have logged. */
+  @Pipelined
+  @MethodId(377342647)
+  void commit(Intent intent);
+
+  /** Completes when the committed branch is applied. */
+  @MethodId(-203902813)
+  CompletableFuture<Void> applied();
+
+  /** Ends the branch. One that is logged keeps its locks until it is decided. */
+  @MethodId(40002561)
+  CompletableFuture<Void> end();
+}

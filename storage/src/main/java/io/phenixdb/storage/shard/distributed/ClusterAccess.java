@@ -1,0 +1,245 @@
+package io.phenixdb.storage.shard.distributed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.engine.Conversation;
+import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.QuorumWait;
+import io.phenixdb.storage.transaction.Branch;
+import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.ShardAccess;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** One transaction's access to the shards of a cluster. */
+final class ClusterAccess implements ShardAccess {
+
+  private final ClusterNode node;
+  private final boolean ordered;
+
+  /** By shard. A branch that reads on a follower has none. */
+  private final Map<Integer, BranchService> services = new ConcurrentHashMap<>();
+
+  private final Queue<Conversation> conversations = new ConcurrentLinkedQueue<>();
+  private final List<CompletableFuture<?>> ending = new ArrayList<>();
+  private Object caller = Thread.currentThread();
+  private LockWait wait = LockWait.SLEEPING;
+  private boolean ofOneStatement;
+  private boolean everTimed;
+  private boolean committed;
+  private boolean readsFollowers;
+  private volatile boolean holdsLocks;
+
+  /** Guarded by this object, since branches begin in parallel. */
+  private CallerNames.@Nullable Name name;
+
+  private final IdleBranches idle;
+
+  ClusterAccess(ClusterNode node) {
+    this.node = node;
+    this.idle = new IdleBranches(node.threads());
+    this.ordered = node.deadlocks().areWritersOrdered();
+  }
+
+  @Override
+  public void orderWriters() {
+    var _ = node.peers().askAll(PeerService::orderWriters);
+  }
+
+  @Override
+  public void setIdle(boolean waiting) {
+    idle.setIdle(waiting);
+  }
+
+  @Override
+  public boolean isOrdered() {
+    return ordered;
+  }
+
+  @Override
+  public DatabaseState.Published snapshot(long staleMillis) {
+    readsFollowers |= staleMillis > 0;
+    return node.snapshots().take(staleMillis);
+  }
+
+  @Override
+  public Branch begin(int shard, BranchOperations.Start start, Branches transaction) {
+    if (readsFollowers
+        && start.readOnly()
+        && new FollowerReads(node).begin(shard, start) instanceof Branch follower) {
+      return follower;
+    }
+    Branch branch =
+        node.peers()
+            .atLeader(
+                shard,
+                leader ->
+                    leader.equals(node.nodes().self())
+                        ? beginHere(shard, start, transaction)
+                        : beginAt(leader, shard, start, transaction));
+    if (!start.readOnly()) {
+      holdsLocks = true;
+      tellCaller(service(branch));
+    }
+    return branch;
+  }
+
+  private @Nullable Branch beginHere(
+      int shard, BranchOperations.Start start, Branches transaction) {
+    HostedBranch hosted = new HostedBranch(node);
+    if (!hosted.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
+      return null;
+    }
+    services.put(shard, hosted);
+    return hosted.branch();
+  }
+
+  private @Nullable Branch beginAt(
+      String leader, int shard, BranchOperations.Start start, Branches transaction) {
+    Conversation conversation = node.rpc().open(leader, BranchService.class);
+    conversation.useCatalog(transaction::catalog);
+    BranchService service = conversation.service(BranchService.class);
+    RemoteBranch branch = null;
+    try {
+      if (service.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
+        branch =
+            new RemoteBranch(
+                shard,
+                conversation,
+                service.transaction(),
+                service.operations(),
+                transaction::catalog);
+        services.put(shard, service);
+        conversations.add(conversation);
+        idle.add(branch);
+      }
+    } catch (DatabaseException e) {
+      if (!conversation.hasEnded() || e.state() != SqlState.SERIALIZATION_FAILURE) {
+        throw e;
+      }
+    } finally {
+      if (branch == null) {
+        conversation.close();
+      }
+    }
+    return branch;
+  }
+
+  private BranchService service(Branch branch) {
+    return requireNonNull(services.get(branch.shard()));
+  }
+
+  private void awaitLock(CompletableFuture<Void> granted) {
+    node.deadlocks().await(name(), granted, wait);
+  }
+
+  private synchronized String name() {
+    if (name == null) {
+      name = node.callers().acquire(caller);
+    }
+    return name.text + NamedCaller.suffix(caller);
+  }
+
+  private synchronized void releaseName() {
+    if (name != null) {
+      node.callers().release(name, committed);
+      name = null;
+    }
+  }
+
+  @Override
+  public void forEach(int[] shards, IntConsumer step) {
+    node.peers()
+        .inParallel(
+            Arrays.stream(shards).boxed().toList(),
+            shard -> {
+              step.accept(shard);
+              return shard;
+            });
+  }
+
+  @Override
+  public void setCaller(Object driving, LockWait waiting, boolean single) {
+    boolean changed =
+        !driving.equals(caller) || single != ofOneStatement || isTimed(waiting) != isTimed(wait);
+    if (!driving.equals(caller)) {
+      releaseName();
+    }
+    caller = driving;
+    wait = waiting;
+    everTimed |= isTimed(waiting);
+    ofOneStatement = single;
+    if (changed) {
+      services.values().forEach(this::tellCaller);
+      conversations.forEach(
+          Conversation::flush); // Their locks are in the wait-for graph under that name.
+    }
+  }
+
+  private static boolean isTimed(LockWait wait) {
+    return wait instanceof LockWait.Timed timed && timed.hasTimeout();
+  }
+
+  private void tellCaller(BranchService service) {
+    try {
+      service.setCaller(name(), ofOneStatement);
+      if (everTimed) {
+        service.operations().setWaitsTimed(isTimed(wait));
+      }
+    } catch (DatabaseException lost) {
+      // The branch fails at its next use.
+    }
+  }
+
+  /** A branch waits for the ceilings of sequences when it takes their values. */
+  @Override
+  public boolean commitsSequences() {
+    return false;
+  }
+
+  @Override
+  public long commit(Commit commit) {
+    long timestamp = new ClusterCommit(node, commit, this::service).run();
+    node.snapshots().committed(timestamp);
+    committed = true;
+    commit.participants().forEach(branch -> services.remove(branch.shard()));
+    return timestamp;
+  }
+
+  @Override
+  public void end(Branch branch) {
+    BranchService service = services.remove(branch.shard());
+    if (!(branch instanceof RemoteBranch remote)) {
+      if (service != null) {
+        ending.add(service.end());
+      } else if (branch.transaction().readOnly()) {
+        ((LocalBranch) branch).end();
+      }
+    } else if (service != null && holdsLocks) {
+      ending.add(
+          CommitProtocol.started(service::end)
+              .whenCompleteAsync((_, _) -> remote.conversation().close(), node.threads()));
+    } else {
+      remote.conversation().close();
+    }
+  }
+
+  @Override
+  public void finish() {
+    releaseName();
+    ending.forEach(ended -> QuorumWait.completes(ended, QuorumWait.LIMIT_MILLIS));
+  }
+}

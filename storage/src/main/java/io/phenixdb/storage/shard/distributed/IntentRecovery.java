@@ -1,0 +1,143 @@
+package io.phenixdb.storage.shard.distributed;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.shard.replication.DistributedCommits;
+import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.table.state.QuorumWait;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Decides commits across shards without their coordinator, by asking the participants' leaders. An
+ * intent that all have logged is committed. One that a participant will never log is aborted.
+ * Thread-safe.
+ */
+final class IntentRecovery {
+  /** The interval at which {@link #sweep} is called. */
+  static final long SWEEP_MILLIS = 100;
+
+  /** How long a coordinator is left to finish by itself. */
+  private static final long GRACE_MILLIS = 200;
+
+  private final ClusterNode node;
+  private final Map<Integer, Watch> watches = new ConcurrentHashMap<>();
+
+  /** What the participants say together; a later constant overrides an earlier one. */
+  private enum Finding {
+    COMMITTED,
+    PENDING,
+    UNREACHABLE,
+    FORGOTTEN,
+    ABORTED
+  }
+
+  /** The oldest undecided intent of a shard. */
+  private record Watch(long intentId, long sinceNanos, AtomicBoolean busy) {
+    long ageMillis() {
+      return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+    }
+  }
+
+  IntentRecovery(ClusterNode node) {
+    this.node = node;
+  }
+
+  /** Starts to decide the overdue intents of the shards that this node leads. */
+  void sweep() {
+    for (ShardParticipant participant : node.participants()) {
+      List<Intent> undecided = participant.commits().ledger().undecided();
+      if (undecided.isEmpty() || !participant.commits().isElected()) {
+        participant.setStalled(false);
+        watches.remove(participant.shard());
+        continue;
+      }
+      Watch watch = watch(participant, undecided.getFirst());
+      if ((watch.ageMillis() >= GRACE_MILLIS || !participant.leads())
+          && watch.busy().compareAndSet(false, true)) {
+        node.threads().execute(() -> decide(participant, undecided, watch));
+      }
+    }
+  }
+
+  private Watch watch(ShardParticipant participant, Intent oldest) {
+    if (watches.get(participant.shard()) instanceof Watch known
+        && known.intentId() == oldest.id()) {
+      return known;
+    }
+    participant.setStalled(false);
+    Watch fresh = new Watch(oldest.id(), System.nanoTime(), new AtomicBoolean());
+    watches.put(participant.shard(), fresh);
+    return fresh;
+  }
+
+  /**
+   * Nobody forgets a commit before this shard has logged its decision, so FORGOTTEN means aborted.
+   */
+  private void decide(ShardParticipant participant, List<Intent> undecided, Watch watch) {
+    try {
+      for (Intent intent : undecided) {
+        Finding finding = inquire(intent);
+        if (intent.id() == watch.intentId()) {
+          participant.setStalled(
+              finding == Finding.UNREACHABLE && watch.ageMillis() >= QuorumWait.LIMIT_MILLIS);
+        }
+        if (finding == Finding.PENDING || finding == Finding.UNREACHABLE) {
+          return;
+        }
+        var unused = participant.commits().decide(intent, finding == Finding.COMMITTED);
+      }
+    } finally {
+      watch.busy().set(false);
+    }
+  }
+
+  /**
+   * Finds the outcome for a coordinator that has lost a participant while they were logging.
+   *
+   * @throws DatabaseException 08007 if it stays unknown; any other if nothing was committed
+   */
+  void requireCommitted(Intent intent, DatabaseException failure) {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
+    while (System.nanoTime() - end < 0 && !node.rpc().isClosed()) {
+      switch (inquire(intent)) {
+        case COMMITTED -> {
+          return;
+        }
+        case ABORTED ->
+            throw failure.state() == SqlState.TRANSACTION_RESOLUTION_UNKNOWN
+                ? DistributedCommits.aborted()
+                : failure;
+        case FORGOTTEN -> throw ClusterCommit.inDoubt(failure);
+        case PENDING, UNREACHABLE ->
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS));
+      }
+    }
+    throw ClusterCommit.inDoubt(failure);
+  }
+
+  private Finding inquire(Intent intent) {
+    return Collections.max(
+        node.peers()
+            .inParallel(
+                List.copyOf(intent.participants().keySet()), shard -> inquire(shard, intent)));
+  }
+
+  private Finding inquire(int shard, Intent intent) {
+    try {
+      return switch (node.peers().askLeader(shard, leader -> leader.inquire(shard, intent))) {
+        case null -> Finding.PENDING;
+        case LOGGED -> Finding.COMMITTED;
+        case ABSENT -> Finding.ABORTED;
+        case FORGOTTEN -> Finding.FORGOTTEN;
+      };
+    } catch (DatabaseException e) {
+      return Finding.UNREACHABLE;
+    }
+  }
+}

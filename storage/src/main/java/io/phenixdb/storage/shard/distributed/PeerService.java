@@ -1,0 +1,163 @@
+package io.phenixdb.storage.shard.distributed;
+
+import io.phenixdb.storage.engine.AccessEvent;
+import io.phenixdb.storage.engine.LockInfo;
+import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.WireName;
+import io.phenixdb.storage.shard.replication.CommitLedger;
+import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.journal.AccessRecorder;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What nodes ask each other outside of branches. Calls about a shard fail unless the node leads it.
+ */
+@WireName("PeerService")
+interface PeerService {
+  /** A snapshot for the caller, and for how long its catalog stays current. */
+  @MethodId(-799648576)
+  ClusterSnapshots.Lease lease();
+
+  /** Waits briefly until the node's copy of the catalog has a version. */
+  @MethodId(-919569245)
+  long awaitCatalog(long version);
+
+  /** No transaction of the node has an older snapshot, or will take one. */
+  @MethodId(-385295649)
+  long oldestSnapshot();
+
+  /** For each caller that waits for a lock on the node, the callers in its way. */
+  @MethodId(1415914713)
+  Map<String, Set<String>> lockWaits();
+
+  /** The locks of the node's shards, or only the requests that wait. */
+  @MethodId(1210)
+  List<LockInfo> locks(boolean onlyWaiting);
+
+  /** As {@link DeadlockDetector#orderWriters}; returns true. */
+  @MethodId(1403)
+  boolean orderWriters();
+
+  /** As {@link ShardParticipant#inquire}. */
+  @MethodId(-459140960)
+  CommitLedger.@Nullable Presence inquire(int shard, Intent intent);
+
+  /** The timestamp up to which a follower must have applied commits to serve a snapshot. */
+  @MethodId(-20456247)
+  long closeSnapshot(int shard, long snapshot);
+
+  /** A timestamp above every acknowledged commit of a shard. */
+  @MethodId(-366164968)
+  long confirmedClock(int shard);
+
+  /** Takes a broadcast message, and returns true. */
+  @MethodId(-1770220319)
+  boolean deliver(byte[] message);
+
+  /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
+  @MethodId(-1210508170)
+  boolean learnFrom(List<AccessEvent> reads);
+
+  /** The snapshot that the node has exported under an identifier, or null. */
+  @MethodId(221333218)
+  ClusterExports.@Nullable Export exportedSnapshot(String id);
+
+  /** The answers of this node. */
+  record Local(ClusterNode node) implements PeerService {
+    private ShardParticipant participant(int shard) {
+      ShardParticipant participant = node.participant(shard);
+      if (participant == null) {
+        throw Peers.noLeader(shard);
+      }
+      return participant;
+    }
+
+    @Override
+    public ClusterSnapshots.Lease lease() {
+      return node.snapshots().grant(true);
+    }
+
+    @Override
+    public long awaitCatalog(long version) {
+      return node.awaitCatalog(version).version();
+    }
+
+    @Override
+    public boolean deliver(byte[] message) {
+      node.broadcasts().accept(message);
+      return true;
+    }
+
+    @Override
+    public boolean learnFrom(List<AccessEvent> reads) {
+      if (node.home().learning() instanceof AccessRecorder recorder) {
+        reads.forEach(recorder::add);
+      }
+      return true;
+    }
+
+    @Override
+    public ClusterExports.@Nullable Export exportedSnapshot(String id) {
+      return node.exports().local(id);
+    }
+
+    @Override
+    public boolean orderWriters() {
+      node.deadlocks().orderWriters();
+      return true;
+    }
+
+    @Override
+    public long oldestSnapshot() {
+      return node.snapshots().oldest();
+    }
+
+    @Override
+    public Map<String, Set<String>> lockWaits() {
+      Map<String, Set<String>> waits = new HashMap<>();
+      for (ShardParticipant participant : node.participants()) {
+        participant
+            .system()
+            .locks()
+            .forEachWait((waiter, blocker) ->
+                waits
+                    .computeIfAbsent(waiter.toString(), _ -> new HashSet<>())
+                    .add(blocker.toString()));
+      }
+      return waits;
+    }
+
+    @Override
+    public List<LockInfo> locks(boolean onlyWaiting) {
+      return node.participants().stream()
+          .flatMap(shard -> shard.system().locks().list(onlyWaiting).stream())
+          .toList();
+    }
+
+    @Override
+    public CommitLedger.@Nullable Presence inquire(int shard, Intent intent) {
+      return participant(shard).inquire(intent);
+    }
+
+    @Override
+    public long closeSnapshot(int shard, long snapshot) {
+      ShardParticipant leader = participant(shard);
+      leader.awaitSnapshot(snapshot, leader.term());
+      return Math.min(snapshot, leader.state().published().timestamp());
+    }
+
+    @Override
+    public long confirmedClock(int shard) {
+      ShardParticipant leader = participant(shard);
+      long term = leader.term();
+      leader.confirmLeadership();
+      leader.requireTerm(term);
+      return node.clock().now();
+    }
+  }
+}

@@ -1,0 +1,449 @@
+package io.phenixdb.storage.table.search;
+
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.RowSource;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.index.pgm.ActivationSpread;
+import io.phenixdb.storage.index.pgm.Adjacency;
+import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
+import io.phenixdb.storage.index.pgm.EdgeRows;
+import io.phenixdb.storage.index.pgm.EdgeTail;
+import io.phenixdb.storage.index.pgm.Expansion;
+import io.phenixdb.storage.index.pgm.GraphTopology;
+import io.phenixdb.storage.index.pgm.SearchGuard;
+import io.phenixdb.storage.index.pgm.Seeds;
+import io.phenixdb.storage.index.pgm.SpreadActivation;
+import io.phenixdb.storage.index.pgm.VertexDirectory;
+import io.phenixdb.storage.index.pgm.VertexKey;
+import io.phenixdb.storage.index.pgm.analytics.PageRank;
+import io.phenixdb.storage.index.pgm.analytics.VertexScores;
+import io.phenixdb.storage.index.pgm.dense.DenseActivationSpread;
+import io.phenixdb.storage.index.pgm.dense.DenseGraph;
+import io.phenixdb.storage.index.pgm.path.GraphPath;
+import io.phenixdb.storage.index.pgm.path.PathFinder;
+import io.phenixdb.storage.index.pgm.path.PathIterator;
+import io.phenixdb.storage.index.pgm.path.PathSearch;
+import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.SearchCancellation;
+import io.phenixdb.storage.table.search.GraphMaintainer.EdgeSide;
+import io.phenixdb.storage.table.search.UncommittedGraph.OwnEdge;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A graph under one transaction as of the making of this view: what the transaction writes later is
+ * seen by the next view alone. Confined to the transaction's thread.
+ *
+ * <p>An edge is shown when its row and the rows of both of its ends are visible. Whether a vertex
+ * is visible is asked once and remembered, for later views too while the vertices stay as they are.
+ */
+final class GraphView implements GraphReader, GraphTopology {
+  private static final int PAGE_SHIFT = 12;
+  private static final int PAGE_MASK = (1 << PAGE_SHIFT) - 1;
+  private static final byte VISIBLE = 1;
+  private static final byte INVISIBLE = 2;
+
+  private final GraphMaintainer graph;
+  private final RowSource source;
+  private final VertexDirectory directory;
+  private final UncommittedGraph own;
+  private final TableReader[] vertexReaders;
+  private final TableReader[] edgeReaders;
+  private byte[] @Nullable [] visibility;
+
+  /** Versions of the vertex tables while {@link #visibility} is shared; null when it is not. */
+  private long @Nullable [] sharedVersions;
+
+  private int[] tailEdges = new int[16];
+
+  GraphView(GraphMaintainer graph, RowSource source) {
+    this.graph = graph;
+    this.source = source;
+    this.directory = graph.directory();
+    this.own = new UncommittedGraph(graph, source);
+    this.vertexReaders =
+        graph.vertexSides().stream()
+            .map(side -> source.reader(side.definition().tableId()))
+            .toArray(TableReader[]::new);
+    this.edgeReaders =
+        graph.edgeSides().stream()
+            .map(side -> source.reader(side.definition().tableId()))
+            .toArray(TableReader[]::new);
+    this.sharedVersions = versions(vertexReaders);
+    this.visibility =
+        graph.visibleVertices().pages(sharedVersions, (own.limit() >> PAGE_SHIFT) + 1);
+  }
+
+  @Override
+  public int vertexLimit() {
+    return own.limit();
+  }
+
+  @Override
+  public Object vertexIdSpace() {
+    return graph.vertexIdSpace();
+  }
+
+  @Override
+  public void vertexIds(int vertexTable, Batch keys, int[] ids) {
+    int[] columns = graph.vertexSides().get(vertexTable).key().positions();
+    for (int row = 0; row < keys.size(); row++) {
+      ids[row] = visibleVertex(vertexTable, keys, columns, row);
+    }
+  }
+
+  @Override
+  public int vertexTable(int vertex) {
+    return vertex < own.committedLimit() ? directory.table(vertex) : own.localTable(vertex);
+  }
+
+  @Override
+  public void vertexRows(int[] vertices, int count, long[] rowIds) {
+    for (int i = 0; i < count; i++) {
+      rowIds[i] = vertexRow(vertices[i]);
+    }
+  }
+
+  private long vertexRow(int vertex) {
+    long ownRow = own.row(vertex);
+    if (ownRow != TableReader.NO_ROW || vertex >= own.committedLimit()) {
+      return ownRow;
+    }
+    TableReader table = vertexReaders[directory.table(vertex)];
+    long latest = directory.latestRow(vertex);
+    if (latest != VertexDirectory.NO_ROW && table.visible(latest)) {
+      return latest;
+    }
+    for (long older : directory.olderRows(vertex)) {
+      if (table.visible(older)) {
+        return older;
+      }
+    }
+    return TableReader.NO_ROW;
+  }
+
+  /** Shares no more what it finds out once its transaction has changed a vertex table. */
+  private void keepToItself(int vertexTable) {
+    long[] versions = sharedVersions;
+    if (versions != null && vertexReaders[vertexTable].version() != versions[vertexTable]) {
+      sharedVersions = null;
+      visibility =
+          Arrays.stream(visibility)
+              .map(page -> page == null ? null : page.clone())
+              .toArray(byte[][]::new);
+    }
+  }
+
+  @Override
+  public boolean isVisible(int vertex) {
+    byte[] page = visibility[vertex >> PAGE_SHIFT];
+    byte known = page == null ? 0 : page[vertex & PAGE_MASK];
+    return (known == 0 ? look(vertex) : known) == VISIBLE;
+  }
+
+  /** Asks for the vertex's row and remembers the answer. */
+  private byte look(int vertex) {
+    byte found = vertexRow(vertex) == TableReader.NO_ROW ? INVISIBLE : VISIBLE;
+    keepToItself(vertexTable(vertex));
+    byte[] page = visibility[vertex >> PAGE_SHIFT];
+    if (page == null) {
+      page = new byte[PAGE_MASK + 1];
+      visibility[vertex >> PAGE_SHIFT] = page;
+    }
+    page[vertex & PAGE_MASK] = found;
+    return found;
+  }
+
+  @Override
+  public Batch vertexKeys(int vertexTable, int[] vertices, int count) {
+    KeyColumns key = graph.vertexSides().get(vertexTable).key();
+    if (key.singleLong()) {
+      long[] keys = new long[count];
+      for (int i = 0; i < count; i++) {
+        boolean committed = vertices[i] < own.committedLimit();
+        keys[i] = committed ? directory.longKey(vertices[i]) : (Long) own.localKey(vertices[i]);
+      }
+      return Batch.of(count, new LongColumn(key.types().getFirst(), keys, null, count));
+    }
+    List<ColumnBuilder> builders = key.builders();
+    for (int i = 0; i < count; i++) {
+      boolean committed = vertices[i] < own.committedLimit();
+      KeyColumns.append(
+          builders,
+          committed
+              ? directory.byteKey(vertices[i])
+              : ((VertexKey) own.localKey(vertices[i])).bytes());
+    }
+    return KeyColumns.build(builders, count);
+  }
+
+  @Override
+  public void expand(int[] vertices, int count, EdgeFilter filter, Expansion out) {
+    for (int position = 0; position < count; position++) {
+      if ((position & 0xff) == 0) {
+        SearchCancellation.check();
+      }
+      if (!isVisible(vertices[position])) {
+        continue;
+      }
+      for (int edgeTable : filter.edgeTables()) {
+        RowFilter rows = filter.rows().getOrDefault(edgeTable, RowFilter.ALL);
+        if (filter.direction() != Direction.IN) {
+          expandOne(vertices[position], position, edgeTable, true, false, rows, out);
+        }
+        if (filter.direction() != Direction.OUT) {
+          boolean skipLoops = filter.direction() == Direction.ANY;
+          expandOne(vertices[position], position, edgeTable, false, skipLoops, rows, out);
+        }
+      }
+    }
+  }
+
+  @Override
+  public int edgesAt(int vertex, EdgeFilter filter) {
+    int edges = 1;
+    for (int edgeTable : filter.edgeTables()) {
+      Adjacency.Snapshot snapshot = graph.edgeSides().get(edgeTable).adjacency().snapshot();
+      if (filter.direction() != Direction.IN) {
+        edges += snapshot.out().end(vertex) - snapshot.out().start(vertex);
+      }
+      if (filter.direction() != Direction.OUT) {
+        edges += snapshot.in().end(vertex) - snapshot.in().start(vertex);
+      }
+    }
+    return edges;
+  }
+
+  private void expandOne(
+      int vertex,
+      int position,
+      int edgeTable,
+      boolean forward,
+      boolean skipLoops,
+      RowFilter rows,
+      Expansion out) {
+    if (vertex < own.committedLimit()) {
+      expandCommitted(vertex, position, edgeTable, forward, skipLoops, rows, out);
+    }
+    for (OwnEdge edge : own.edges(edgeTable, vertex, forward)) {
+      if (!(skipLoops && edge.neighbor() == vertex)
+          && rows.accepts(edge.rowId())
+          && isVisible(edge.neighbor())) {
+        out.add(position, edge.neighbor(), edgeTable, edge.rowId());
+      }
+    }
+  }
+
+  private void expandCommitted(
+      int vertex,
+      int position,
+      int edgeTable,
+      boolean forward,
+      boolean skipLoops,
+      RowFilter rows,
+      Expansion out) {
+    EdgeSide side = graph.edgeSides().get(edgeTable);
+    TableReader table = edgeReaders[edgeTable];
+    Adjacency.Snapshot snapshot = side.adjacency().snapshot();
+    EdgeRows base = forward ? snapshot.out() : snapshot.in();
+    for (int edge = base.start(vertex); edge < base.end(vertex); edge++) {
+      int neighbor = base.neighbor(edge);
+      if (!(skipLoops && neighbor == vertex)) {
+        show(position, neighbor, edgeTable, base.rowId(edge), table, rows, out);
+      }
+    }
+    EdgeTail tail = snapshot.tail();
+    int recent = 0;
+    for (int edge = tail.last(vertex, forward); edge >= 0; edge = tail.previous(edge, forward)) {
+      if (recent == tailEdges.length) {
+        tailEdges = Arrays.copyOf(tailEdges, recent * 2);
+      }
+      tailEdges[recent++] = edge;
+    }
+    while (recent > 0) {
+      int edge = tailEdges[--recent];
+      int neighbor = forward ? tail.destination(edge) : tail.source(edge);
+      if (!(skipLoops && neighbor == vertex)) {
+        show(position, neighbor, edgeTable, tail.rowId(edge), table, rows, out);
+      }
+    }
+  }
+
+  private void show(
+      int position,
+      int neighbor,
+      int edgeTable,
+      long rowId,
+      TableReader table,
+      RowFilter rows,
+      Expansion out) {
+    if (table.visible(rowId)
+        && neighbor < own.committedLimit()
+        && isVisible(neighbor)
+        && rows.accepts(rowId)) {
+      out.add(position, neighbor, edgeTable, rowId);
+    }
+  }
+
+  @Override
+  public void paths(PathSearch search, int[] sources, int count, Predicate<GraphPath> consumer) {
+    PathFinder.find(this, search, sources, count, consumer);
+  }
+
+  @Override
+  public PathIterator paths(PathSearch search, int source) {
+    return PathFinder.open(this, search, 0, source);
+  }
+
+  @Override
+  public GraphTopology topology() {
+    return this;
+  }
+
+  @Override
+  public DenseGraph dense(
+      EdgeFilter filter, List<Integer> vertexTables, boolean withRows, SearchGuard guard) {
+    long[] versions = versions();
+    return versions == null || !filter.rows().isEmpty()
+        ? copy(filter, vertexTables, withRows, guard)
+        : graph
+            .denseGraphs()
+            .get(
+                filter,
+                vertexTables,
+                withRows,
+                versions,
+                guard,
+                () -> copy(filter, vertexTables, withRows, guard));
+  }
+
+  @Override
+  public DenseGraph edges(int edgeTable, SearchGuard guard) {
+    return inOrderOfIds(EdgeFilter.of(Direction.OUT, edgeTable), versions(), guard);
+  }
+
+  private DenseGraph inOrderOfIds(
+      EdgeFilter filter, long @Nullable [] versions, SearchGuard guard) {
+    return versions == null
+        ? DenseGraph.of(this, filter, guard)
+        : graph
+            .denseGraphs()
+            .get(
+                filter,
+                DenseGraphs.IN_ORDER_OF_IDS,
+                false,
+                versions,
+                guard,
+                () -> DenseGraph.of(this, filter, guard));
+  }
+
+  private DenseGraph copy(
+      EdgeFilter filter, List<Integer> vertexTables, boolean withRows, SearchGuard guard) {
+    int[] vertices = new VertexOrder(this, graph, own).of(vertexTables);
+    return DenseGraph.of(this, filter, vertices, withRows, guard);
+  }
+
+  /** Versions of all tables, or null when the transaction sees what nobody else does. */
+  private long @Nullable [] versions() {
+    return versions(
+        Stream.of(vertexReaders, edgeReaders).flatMap(Arrays::stream).toArray(TableReader[]::new));
+  }
+
+  private static long @Nullable [] versions(TableReader[] readers) {
+    long[] versions = new long[readers.length];
+    for (int i = 0; i < versions.length; i++) {
+      versions[i] = readers[i].version();
+      if (versions[i] == TableReader.NO_VERSION) {
+        return null;
+      }
+    }
+    return versions;
+  }
+
+  @Override
+  public VertexScores pageRank(
+      EdgeFilter filter, double damping, int maxIterations, double tolerance) {
+    return PageRank.compute(this, filter, damping, maxIterations, tolerance);
+  }
+
+  @Override
+  public LearnedEdgeReader learnedEdges(int edgeTable, long atMillis) {
+    EdgeTable definition = graph.edgeSides().get(edgeTable).definition();
+    return new LearnedEdgeReader(
+        this,
+        edgeTable,
+        definition,
+        edgeReaders[edgeTable],
+        definition.isLearned() ? source.learnedReader(definition.learnedTableId()) : null,
+        atMillis);
+  }
+
+  /** The vertex with the key in some columns of a row, or -1 when there is none. */
+  int visibleVertex(int vertexTable, Batch rows, int[] columns, int row) {
+    int vertex = own.find(vertexTable, rows, columns, row);
+    return vertex >= 0 && isVisible(vertex) ? vertex : -1;
+  }
+
+  /** The committed vertex with an encoded key, or -1 when there is none. */
+  int visibleVertex(int vertexTable, byte[] key) {
+    int vertex =
+        graph.vertexSides().get(vertexTable).key().singleLong()
+            ? directory.find(vertexTable, ByteBuffer.wrap(key).getLong())
+            : directory.find(vertexTable, new VertexKey(key));
+    return vertex >= 0 && vertex < own.committedLimit() && isVisible(vertex) ? vertex : -1;
+  }
+
+  /** The key of a vertex as bytes, whatever its columns are; not to be written. */
+  byte[] encodedKey(int vertex) {
+    boolean committed = vertex < own.committedLimit();
+    if (graph.vertexSides().get(vertexTable(vertex)).key().singleLong()) {
+      long key = committed ? directory.longKey(vertex) : (Long) own.localKey(vertex);
+      return ByteBuffer.allocate(Long.BYTES).putLong(key).array();
+    }
+    return committed ? directory.byteKey(vertex) : ((VertexKey) own.localKey(vertex)).bytes();
+  }
+
+  @Override
+  public SpreadActivation.Result spreadActivation(
+      EdgeFilter filter, SpreadActivation.Request request, SearchGuard guard) {
+    Seeds seeds = request.seeds();
+    double decay = request.decay();
+    double threshold = request.threshold();
+    int maxHops = request.maxHops();
+    LearnedSpread learned = LearnedSpread.of(this, filter, request.atMillis(), guard, maxHops);
+    if (learned != null) {
+      return ActivationSpread.compute(this, learned, seeds, decay, threshold, maxHops);
+    }
+    long[] versions = versions();
+    if (versions == null || !filter.rows().isEmpty()) {
+      return ActivationSpread.compute(this, filter, seeds, decay, threshold, maxHops);
+    }
+    DenseGraph dense = inOrderOfIds(filter, versions, guard);
+    return DenseActivationSpread.compute(dense, seeds, decay, threshold, maxHops);
+  }
+
+  @Override
+  public double meanDegree(EdgeFilter filter) {
+    double edges = 0;
+    for (int edgeTable : filter.edgeTables()) {
+      edges += edgeReaders[edgeTable].estimatedRows();
+    }
+    double vertices = 0;
+    for (TableReader vertexTable : vertexReaders) {
+      vertices += vertexTable.estimatedRows();
+    }
+    if (vertices == 0) {
+      return 0;
+    }
+    return (filter.direction() == Direction.ANY ? 2 : 1) * edges / vertices;
+  }
+}

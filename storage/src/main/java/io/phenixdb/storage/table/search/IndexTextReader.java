@@ -1,0 +1,153 @@
+package io.phenixdb.storage.table.search;
+
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.RowSource;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.engine.read.UncommittedRows;
+import io.phenixdb.storage.index.text.CorpusStatistics;
+import io.phenixdb.storage.index.text.QueryReader;
+import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.TextQuery;
+import io.phenixdb.storage.index.text.TextScorer;
+import io.phenixdb.storage.index.text.postings.TextIndex;
+import io.phenixdb.storage.index.text.postings.TextMatches;
+import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.NearestRows;
+import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A full-text index under one transaction: the index's rows that are visible, with the
+ * transaction's own rows, which are scored one by one. Confined to the transaction's thread.
+ */
+final class IndexTextReader implements TextReader {
+  /** Candidates about which a filter is asked before all rows are put to it. */
+  private static final int MOST_ASKED = 4_096;
+
+  private final TextIndexDefinition definition;
+  private final TextIndex index;
+  private final RowSource source;
+
+  IndexTextReader(TextIndexDefinition definition, TextIndex index, RowSource source) {
+    this.definition = definition;
+    this.index = index;
+    this.source = source;
+  }
+
+  @Override
+  public CorpusStatistics statistics() {
+    return index.statistics();
+  }
+
+  @Override
+  public Prepared prepare(QueryText text, CorpusStatistics corpus) {
+    TextQuery query = QueryReader.read(text, index.analyzer());
+    QueryWeights weights = corpus.weights(query);
+    return new Prepared(query, weights, new TextScorer(query, index.analyzer(), weights));
+  }
+
+  @Override
+  public TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter) {
+    TableReader table = source.reader(definition.tableId());
+    RowFilter counts =
+        filter == null ? table::visible : rowId -> filter.accepts(rowId) && table.visible(rowId);
+    TextMatches committed = index.best(query.query(), query.weights(), limit, counts);
+    return withOwn(committed, query, limit, filter == null ? RowFilter.ALL : filter);
+  }
+
+  @Override
+  public @Nullable TextMatches bestAsking(Prepared query, int limit, BatchFilter filter) {
+    TableReader table = source.reader(definition.tableId());
+    double wanted = limit / Math.max(1e-9, filter.share());
+    for (long most = (long) Math.max(64, 1.5 * wanted); most <= MOST_ASKED; most *= 4) {
+      TextMatches candidates =
+          index.best(query.query(), query.weights(), (int) most, table::visible);
+      int[] positions = new int[candidates.count()];
+      int accepted = filter.accepted(candidates.rowIds(), candidates.count(), positions);
+      if (accepted >= limit || candidates.count() < most) {
+        int count = Math.min(accepted, limit);
+        long[] rowIds = new long[count];
+        double[] scores = new double[count];
+        for (int i = 0; i < count; i++) {
+          rowIds[i] = candidates.rowIds()[positions[i]];
+          scores[i] = candidates.scores()[positions[i]];
+        }
+        RowFilter own = ownAccepted(filter);
+        return withOwn(new TextMatches(rowIds, scores, count), query, limit, own);
+      }
+    }
+    return null;
+  }
+
+  /** The transaction's own rows that a filter accepts. */
+  private RowFilter ownAccepted(BatchFilter filter) {
+    UncommittedRows own = source.ownRows(definition.tableId());
+    int count = own.rows().size();
+    RowIdSet rows = new RowIdSet();
+    if (count > 0) {
+      int[] positions = new int[count];
+      int accepted = filter.accepted(own.rowIds(), count, positions);
+      for (int i = 0; i < accepted; i++) {
+        rows.add(own.rowIds()[positions[i]]);
+      }
+    }
+    return rows;
+  }
+
+  private TextMatches withOwn(TextMatches committed, Prepared query, int limit, RowFilter filter) {
+    UncommittedRows own = source.ownRows(definition.tableId());
+    if (own.rows().size() == 0) {
+      return committed;
+    }
+    NearestRows best = new NearestRows(limit);
+    for (int i = 0; i < committed.count(); i++) {
+      best.offer(-committed.scores()[i], committed.rowIds()[i]);
+    }
+    score(own, query, filter, (rowId, score) -> best.offer(-score, rowId));
+    VectorMatches merged = best.drain(rank -> -rank, 0, 0);
+    return new TextMatches(merged.rowIds(), merged.distances(), merged.count());
+  }
+
+  @FunctionalInterface
+  private interface Scored {
+    void add(long rowId, double score);
+  }
+
+  private void score(UncommittedRows own, Prepared query, RowFilter filter, Scored scored) {
+    for (int row = 0; row < own.rows().size(); row++) {
+      long rowId = own.rowIds()[row];
+      @Nullable String[] texts = TextIndexMaintainer.texts(own.rows(), definition.columns(), row);
+      if (filter.accepts(rowId) && query.scorer().matches(texts)) {
+        scored.add(rowId, query.scorer().score(texts));
+      }
+    }
+  }
+
+  @Override
+  public TextMatches all(Prepared query) {
+    TableReader table = source.reader(definition.tableId());
+    TextMatches committed = index.all(query.query(), query.weights(), table::visible);
+    UncommittedRows own = source.ownRows(definition.tableId());
+    int more = own.rows().size();
+    if (more == 0) {
+      return committed;
+    }
+    int[] count = {committed.count()};
+    long[] rowIds = Arrays.copyOf(committed.rowIds(), count[0] + more);
+    double[] scores = Arrays.copyOf(committed.scores(), count[0] + more);
+    score(
+        own,
+        query,
+        RowFilter.ALL,
+        (rowId, score) -> {
+          rowIds[count[0]] = rowId;
+          scores[count[0]++] = score;
+        });
+    return new TextMatches(rowIds, scores, count[0]);
+  }
+}

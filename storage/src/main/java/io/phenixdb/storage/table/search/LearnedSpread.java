@@ -1,0 +1,90 @@
+package io.phenixdb.storage.table.search;
+
+import io.phenixdb.storage.index.pgm.ActivationSpread;
+import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
+import io.phenixdb.storage.index.pgm.Expansion;
+import io.phenixdb.storage.index.pgm.SearchGuard;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edges along which activation spreads, as likely as was learned. The edges of a vertex that
+ * are of one table and followed one way share as much as if they were alike, each according to its
+ * probability; so tables of which nothing is learned keep their part. Used for one run.
+ */
+final class LearnedSpread implements ActivationSpread.Edges {
+  private final GraphView graph;
+  private final EdgeFilter filter;
+  private final Map<Integer, LearnedEdgeReader> learned;
+  private final SearchGuard guard;
+  private final int maxHops;
+  private int hops;
+
+  private LearnedSpread(
+      GraphView graph,
+      EdgeFilter filter,
+      Map<Integer, LearnedEdgeReader> learned,
+      SearchGuard guard,
+      int maxHops) {
+    this.graph = graph;
+    this.filter = filter;
+    this.learned = learned;
+    this.guard = guard;
+    this.maxHops = maxHops;
+  }
+
+  /** The edges that a filter follows; null when nothing is learned of them. */
+  static @Nullable LearnedSpread of(
+      GraphView graph, EdgeFilter filter, long atMillis, SearchGuard guard, int maxHops) {
+    Map<Integer, LearnedEdgeReader> learned = new TreeMap<>();
+    for (int edgeTable : filter.edgeTables()) {
+      LearnedEdgeReader reader = graph.learnedEdges(edgeTable, atMillis);
+      if (reader.knowsAnything()) {
+        learned.put(edgeTable, reader);
+      }
+    }
+    return learned.isEmpty() ? null : new LearnedSpread(graph, filter, learned, guard, maxHops);
+  }
+
+  @Override
+  public double[] expand(int[] vertices, Expansion out) {
+    guard.check();
+    guard.progress(hops++, maxHops);
+    double[] likelihoods = {};
+    for (int edgeTable : filter.edgeTables()) {
+      if (filter.direction() != Direction.IN) {
+        likelihoods = expand(vertices, edgeTable, true, out, likelihoods);
+      }
+      if (filter.direction() != Direction.OUT) {
+        likelihoods = expand(vertices, edgeTable, false, out, likelihoods);
+      }
+    }
+    return likelihoods;
+  }
+
+  private double[] expand(
+      int[] vertices, int edgeTable, boolean forward, Expansion out, double[] before) {
+    int first = out.count();
+    Direction way = forward ? Direction.OUT : Direction.IN;
+    graph.expand(
+        vertices, vertices.length, new EdgeFilter(List.of(edgeTable), way, filter.rows()), out);
+    double[] all = Arrays.copyOf(before, out.count());
+    LearnedEdgeReader reader = learned.get(edgeTable);
+    if (reader == null) {
+      Arrays.fill(all, first, all.length, 1);
+    } else {
+      double[] own = reader.likelihoods(vertices, out, first, forward);
+      System.arraycopy(own, 0, all, first, own.length);
+    }
+    for (int edge = first; !forward && edge < all.length; edge++) {
+      // A self loop that is followed either way was met when it was followed forward.
+      boolean loop = out.neighbors()[edge] == vertices[out.origins()[edge]];
+      all[edge] = loop && filter.direction() == Direction.ANY ? 0 : all[edge];
+    }
+    return all;
+  }
+}

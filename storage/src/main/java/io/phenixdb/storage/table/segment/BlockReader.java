@@ -1,0 +1,230 @@
+package io.phenixdb.storage.table.segment;
+
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.column.codec.BlockCodec;
+import io.phenixdb.storage.column.codec.EncodedColumn;
+import io.phenixdb.storage.column.codec.RangeCheck;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
+import io.phenixdb.storage.tier.ObjectStore;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the columns of a segment's blocks from its store, verifies and decodes them. Thread-safe.
+ */
+final class BlockReader {
+  private final ObjectStore store;
+  private final String name;
+  private final SegmentFooter footer;
+  private final Consumer<DatabaseException> repair;
+
+  /** By the file offset of a part. */
+  private final Map<Long, ValueSizes> valueSizes = new ConcurrentHashMap<>();
+
+  /**
+   * A reader.
+   *
+   * @param repair is told of a failure; returns when it is worth reading again, else throws
+   */
+  BlockReader(
+      ObjectStore store, String name, SegmentFooter footer, Consumer<DatabaseException> repair) {
+    this.repair = repair;
+    this.store = store;
+    this.name = name;
+    this.footer = footer;
+  }
+
+  /** Where a part is, for messages: a text only once somebody needs it. */
+  private record Place(ObjectStore store, String name, long offsetBytes) {
+    @Override
+    public String toString() {
+      return store.location(name) + " offset " + offsetBytes;
+    }
+  }
+
+  private Place place(BlockPart part) {
+    return new Place(store, name, part.offsetBytes());
+  }
+
+  private BlockPart part(int block, int position) {
+    return footer.blocks().get(block).parts().get(position);
+  }
+
+  private DataType type(int position) {
+    return footer.columns().get(position).type();
+  }
+
+  private int rows(int block) {
+    return footer.blocks().get(block).rows();
+  }
+
+  private ByteBuffer bytes(BlockPart part) {
+    return store.getRange(name, part.offsetBytes(), part.lengthBytes());
+  }
+
+  /** The name of a column's codec. */
+  String codec(int block, int position) {
+    BlockPart part = part(block, position);
+    return BlockCodec.codec(bytes(part), type(position), rows(block), place(part));
+  }
+
+  /** A column of all rows. */
+  ColumnVector decode(int block, int position) {
+    return repairing(() -> decodeAll(block, position));
+  }
+
+  private ColumnVector decodeAll(int block, int position) {
+    BlockPart part = part(block, position);
+    return BlockCodec.decode(verified(part, position), type(position), rows(block), place(part));
+  }
+
+  private ByteBuffer verified(BlockPart part, int position) {
+    ByteBuffer bytes = bytes(part);
+    if (isDamaged(part, bytes) && store.dropCopies(name)) {
+      bytes = bytes(part);
+    }
+    if (isDamaged(part, bytes)) {
+      throw damaged(part, "a block of column " + position + " has another checksum");
+    }
+    return bytes;
+  }
+
+  private static boolean isDamaged(BlockPart part, ByteBuffer bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.duplicate());
+    return (int) crc.getValue() != part.crc32c();
+  }
+
+  /** A column of some rows: reads and verifies only those pages that tell their values. */
+  ColumnVector decode(int block, int position, int[] rows, int count) {
+    return repairing(() -> decodeSome(block, position, rows, count));
+  }
+
+  private ColumnVector decodeSome(int block, int position, int[] rows, int count) {
+    BlockPart part = part(block, position);
+    CheckedBytes in = checked(part, position);
+    EncodedColumn encoded =
+        BlockCodec.open(in.bytes(), in.check(), type(position), rows(block), place(part));
+    ColumnBuilder column = new ColumnBuilder(type(position), count);
+    for (int i = 0; i < count; i++) {
+      encoded.append(rows[i], column);
+    }
+    return column.build();
+  }
+
+  /** The bytes of a part, and what verifies those that are read. */
+  private record CheckedBytes(ByteBuffer bytes, RangeCheck check) {}
+
+  private CheckedBytes checked(BlockPart part, int position) {
+    if (!hasPages(part)) {
+      return new CheckedBytes(verified(part, position), RangeCheck.NONE);
+    }
+    ByteBuffer bytes = bytes(part);
+    ByteBuffer checksums = checksums(part);
+    return new CheckedBytes(bytes, (from, to) -> verify(part, bytes, checksums, from, to));
+  }
+
+  /**
+   * The approximate size of each value of a column. Lengths are read once, unless the zone map
+   * shows that all values are short.
+   *
+   * @param decoded gives the whole column where that costs no more than its lengths; else null
+   */
+  IntUnaryOperator valueSizes(int block, int position, @Nullable Supplier<ColumnVector> decoded) {
+    BlockPart part = part(block, position);
+    int rows = rows(block);
+    if (part.zone().min() != null || part.zone().nullCount() == rows) {
+      int meanBytes = part.lengthBytes() / rows;
+      return _ -> meanBytes;
+    }
+    ValueSizes sizes = valueSizes.get(part.offsetBytes());
+    if (sizes == null) {
+      sizes =
+          new ValueSizes(
+              decoded == null
+                  ? repairing(() -> readSizes(part, position, rows))
+                  : RowSizes.valueSizes(decoded.get()),
+              rows);
+      valueSizes.put(part.offsetBytes(), sizes);
+    }
+    return sizes;
+  }
+
+  private IntUnaryOperator readSizes(BlockPart part, int position, int rows) {
+    CheckedBytes in = checked(part, position);
+    return BlockCodec.valueSizes(in.bytes(), in.check(), type(position), rows, place(part));
+  }
+
+  private <T> T repairing(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (DatabaseException e) {
+      repair.accept(e);
+      return read.get();
+    }
+  }
+
+  /**
+   * Whether a part is too large to be decoded at once. An earlier release or a process with a
+   * larger heap wrote it.
+   */
+  boolean isOversized(int block, int position) {
+    return part(block, position).lengthBytes() > 2 * Batch.TARGET_BYTES && rows(block) > 1;
+  }
+
+  private boolean hasPages(BlockPart part) {
+    return footer.pagesAt() != SegmentFooter.NO_PAGES
+        && PageChecksums.bytes(part.lengthBytes()) > 0;
+  }
+
+  private ByteBuffer checksums(BlockPart part) {
+    long at = footer.pagesAt() + part.pagesBytes();
+    return store.getRange(name, at, PageChecksums.bytes(part.lengthBytes()));
+  }
+
+  private int verify(BlockPart part, ByteBuffer bytes, ByteBuffer checksums, int from, int to) {
+    int verified = PageChecksums.verify(bytes, checksums, from, to);
+    if (verified < 0) {
+      throw damaged(part, "a page between bytes " + from + " and " + to + " has another checksum");
+    }
+    return verified;
+  }
+
+  /** Verifies the checksums of a column's pages, which {@link #decode(int, int)} does not need. */
+  void verifyPages(int block, int position) {
+    BlockPart part = part(block, position);
+    if (hasPages(part)) {
+      verify(part, bytes(part), checksums(part), 0, part.lengthBytes());
+    }
+  }
+
+  /** The XX001 error of a part. */
+  DatabaseException damaged(BlockPart part, String what) {
+    return damaged(store.location(name), part.offsetBytes(), what);
+  }
+
+  /** The XX001 error of a segment. */
+  static DatabaseException damaged(String location, long offset, String what) {
+    return new DatabaseException(
+        SqlState.DATA_CORRUPTED,
+        "segment "
+            + location
+            + " is damaged at offset "
+            + offset
+            + ": "
+            + what
+            + "; restore it from a backup");
+  }
+}

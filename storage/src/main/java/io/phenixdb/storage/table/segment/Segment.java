@@ -1,0 +1,596 @@
+package io.phenixdb.storage.table.segment;
+
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.VectorColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RemoteUse;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.heat.CountMemory;
+import io.phenixdb.storage.table.heat.SegmentReads;
+import io.phenixdb.storage.table.segment.SegmentFooter.Block;
+import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
+import io.phenixdb.storage.tier.ObjectStore;
+import io.phenixdb.storage.tier.ObjectStore.Span;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open segment. Blocks are read, verified and decoded on demand, and stay in a cache that all
+ * segments share. Thread-safe; the end marks have one writer.
+ */
+public final class Segment {
+  private final long id;
+  private volatile Tier tier;
+  private final String name;
+  private final TierPlace own;
+  private final long sizeBytes;
+  private final long crc32c;
+  private final ObjectStore store;
+  private final SegmentFooter footer;
+
+  /** The id of the column at each position. */
+  private final int[] columnIds;
+
+  private final BlockReader reader;
+  private final long[] starts;
+  private final @Nullable SortedSearch[] searches;
+  private final SegmentTombstones ends;
+  private final BlockCache.Slots cached;
+  private final SegmentReads reads;
+  private final Consumer<DatabaseException> repair;
+  private volatile boolean released;
+
+  /**
+   * Where a segment is.
+   *
+   * @param id unique within the database
+   * @param name the object's name in its store
+   */
+  public record Address(long id, Tier tier, String name, long sizeBytes, long crc32c) {}
+
+  /**
+   * Opens a segment whose reads are not counted.
+   *
+   * @throws DatabaseException XX001 when it is damaged, 0A000 when a newer release wrote it
+   */
+  public Segment(Address address, ObjectStore store, BlockCache cache) {
+    this(
+        address,
+        store,
+        cache,
+        new CountMemory(0),
+        damage -> {
+          throw damage;
+        });
+  }
+
+  /**
+   * Opens a segment: reads and verifies its footer.
+   *
+   * @param counts what counting its reads may take
+   * @param repair is told of damage; returns when the object is whole again, else throws
+   * @throws DatabaseException XX001 when it is damaged, 0A000 when a newer release wrote it
+   */
+  public Segment(
+      Address address,
+      ObjectStore store,
+      BlockCache cache,
+      CountMemory counts,
+      Consumer<DatabaseException> repair) {
+    this.repair = repair;
+    this.id = address.id();
+    this.tier = address.tier();
+    this.name = address.name();
+    this.own = TierPlace.of(tier, name);
+    this.sizeBytes = address.sizeBytes();
+    this.crc32c = address.crc32c();
+    this.store = store;
+    this.footer = readableFooter();
+    this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
+    this.reader = new BlockReader(store, name, footer, this::repair);
+    this.starts = starts(footer.blocks());
+    this.searches = searches();
+    int[] blockRows = footer.blocks().stream().mapToInt(Block::rows).toArray();
+    this.ends = new SegmentTombstones(blockRows);
+    this.cached = cache.slots(tableId(), footer.blocks().size() * footer.columns().size());
+    this.reads = new SegmentReads(blockRows, counts);
+  }
+
+  private static long[] starts(List<Block> blocks) {
+    long[] starts = new long[blocks.size() + 1];
+    for (int i = 0; i < blocks.size(); i++) {
+      starts[i + 1] = starts[i] + blocks.get(i).rows();
+    }
+    return starts;
+  }
+
+  /** By position, how to find values in the columns that are sorted. */
+  private @Nullable SortedSearch[] searches() {
+    @Nullable SortedSearch[] all = new SortedSearch[footer.columns().size()];
+    for (SortedColumn sorted : footer.sorted()) {
+      int position = sorted.position();
+      ZoneMap[] zones =
+          footer.blocks().stream()
+              .map(block -> block.parts().get(position).zone())
+              .toArray(ZoneMap[]::new);
+      all[position] =
+          new SortedSearch(starts, zones, sorted.model(), block -> columnAt(block, position));
+    }
+    return all;
+  }
+
+  private SegmentFooter readableFooter() {
+    try {
+      return readFooter();
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED || !store.dropCopies(name)) {
+        repair(e);
+      }
+      return readFooter();
+    }
+  }
+
+  /** Returns when a failure to read was damage, and is mended; else throws. */
+  public void repair(DatabaseException failure) {
+    if (failure.state() != SqlState.DATA_CORRUPTED || released) {
+      throw failure;
+    }
+    repair.accept(failure);
+  }
+
+  private SegmentFooter readFooter() {
+    String location = location();
+    int overhead = SegmentFooter.HEADER_BYTES + SegmentFooter.TRAILER_BYTES;
+    if (sizeBytes < overhead || store.sizeBytes(name) != sizeBytes) {
+      throw damaged(0, "it has another size than " + sizeBytes + " bytes");
+    }
+    ByteBuffer header =
+        store.getRange(name, 0, SegmentFooter.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    if (header.getInt(0) != SegmentFooter.MAGIC) {
+      throw damaged(0, "it is no segment");
+    }
+    int version = header.getInt(4);
+    if (version > SegmentFooter.FORMAT_VERSION) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          location
+              + " has format version "
+              + version
+              + ", this release reads up to "
+              + SegmentFooter.FORMAT_VERSION
+              + "; open it with a newer release");
+    }
+    long trailerAt = sizeBytes - SegmentFooter.TRAILER_BYTES;
+    ByteBuffer trailer = store.getRange(name, trailerAt, SegmentFooter.TRAILER_BYTES);
+    int length = SegmentFooter.length(trailer, sizeBytes, location);
+    int crc = trailer.slice().order(ByteOrder.LITTLE_ENDIAN).getInt(4);
+    ByteBuffer bytes = store.getRange(name, trailerAt - length, length);
+    String source = location + " offset " + (trailerAt - length);
+    return SegmentFooter.read(bytes, crc, version, sizeBytes, source);
+  }
+
+  private DatabaseException damaged(long offset, String what) {
+    return BlockReader.damaged(location(), offset, what);
+  }
+
+  /** Unique within the database. */
+  public long id() {
+    return id;
+  }
+
+  public Tier tier() {
+    return tier;
+  }
+
+  /** Its tier, or the tier of one's own whose folder it is in. */
+  public TierPlace place() {
+    return own.tier() == tier ? own : TierPlace.of(tier);
+  }
+
+  /** Moves the segment between HOT and WARM, whose files are the same. Maintenance only. */
+  public void retier(Tier other) {
+    assert tier != Tier.COLD && other != Tier.COLD : tier + " to " + other;
+    tier = other;
+  }
+
+  /** The object's name in its store. */
+  public String name() {
+    return name;
+  }
+
+  /** Where it is, for people. */
+  public String location() {
+    return store.location(name);
+  }
+
+  /** The table whose rows it holds. */
+  public long tableId() {
+    return footer.tableId();
+  }
+
+  public long sizeBytes() {
+    return sizeBytes;
+  }
+
+  /** Checksum of the whole object. */
+  public long crc32c() {
+    return crc32c;
+  }
+
+  /** Marks of ended rows. */
+  public SegmentTombstones ends() {
+    return ends;
+  }
+
+  /** How it is read. */
+  public SegmentReads reads() {
+    return reads;
+  }
+
+  /** Takes over the end marks of a file. */
+  public void restoreEnds(byte[] bytes, String source) {
+    ends.restore(bytes, id, source);
+  }
+
+  /** Rows, ended ones included. */
+  public long rows() {
+    return footer.rows();
+  }
+
+  public int blockCount() {
+    return footer.blocks().size();
+  }
+
+  /** Rows of a block. */
+  public int blockRows(int block) {
+    return footer.blocks().get(block).rows();
+  }
+
+  /** The smallest row id. */
+  public long firstRowId() {
+    return footer.blocks().isEmpty() ? 0 : footer.blocks().getFirst().firstRowId();
+  }
+
+  /** The smallest row id of a block. */
+  public long firstRowId(int block) {
+    return footer.blocks().get(block).firstRowId();
+  }
+
+  /** The largest row id of a block. */
+  public long lastRowId(int block) {
+    return footer.blocks().get(block).lastRowId();
+  }
+
+  /** Whether the row ids of a block follow each other without a gap. */
+  public boolean isDense(int block) {
+    return lastRowId(block) - firstRowId(block) == blockRows(block) - 1L;
+  }
+
+  /** The smallest begin timestamp in a block. */
+  public long minBegin(int block) {
+    return footer.blocks().get(block).minBegin();
+  }
+
+  /** The largest begin timestamp in a block. */
+  public long maxBegin(int block) {
+    return footer.blocks().get(block).maxBegin();
+  }
+
+  /** The row ids of a block, ascending; not to be changed. */
+  public long[] rowIds(int block) {
+    return ((LongColumn) columnAt(block, 0)).values();
+  }
+
+  /** The begin timestamps of a block; not to be changed. */
+  public long[] begins(int block) {
+    return ((LongColumn) columnAt(block, 1)).values();
+  }
+
+  private int position(int columnId) {
+    for (int i = 2; i < columnIds.length; i++) {
+      if (columnIds[i] == columnId) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  /** Whether the segment has a column; if not, it is older than that. */
+  public boolean has(int columnId) {
+    return position(columnId) >= 0;
+  }
+
+  /** The zone map of a column in a block, or null when the segment is older than the column. */
+  public @Nullable ZoneMap zone(int block, int columnId) {
+    int position = position(columnId);
+    return position < 0 ? null : footer.blocks().get(block).parts().get(position).zone();
+  }
+
+  /** The first row of a block, counted through the segment; of the block behind the last: all. */
+  public long startRow(int block) {
+    return starts[block];
+  }
+
+  /**
+   * The rows in which a column that is sorted in this segment lies within a range, both bounds
+   * inclusive; null when the column is not sorted here. Decodes at most two blocks, O(log rows).
+   */
+  public @Nullable RowRange sortedRange(
+      int columnId, @Nullable Object lower, @Nullable Object upper) {
+    int position = position(columnId);
+    SortedSearch search = position < 0 ? null : searches[position];
+    return search == null || !search.comparable(lower) || !search.comparable(upper)
+        ? null
+        : search.find(lower, upper);
+  }
+
+  /** Encoded bytes of a column in a block, 0 when the segment is older than the column. */
+  public int encodedBytes(int block, int columnId) {
+    int position = position(columnId);
+    return position < 0 ? 0 : footer.blocks().get(block).parts().get(position).lengthBytes();
+  }
+
+  /** The name of the codec of a column in a block that the segment has. */
+  public String codec(int block, int columnId) {
+    return reader.codec(block, position(columnId));
+  }
+
+  /** All rows of a column in a block, as the type that the column has by now. */
+  public ColumnVector column(int block, int columnId, DataType type) {
+    int position = position(columnId);
+    if (position < 0) {
+      return NullColumns.of(type, blockRows(block));
+    }
+    ColumnVector column = columnAt(block, position);
+    return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /**
+   * Some rows of a column in a block, as the type that the column has by now. A few of them are
+   * read without decoding the others.
+   *
+   * @param rows their positions in the block
+   */
+  public ColumnVector values(int block, int columnId, DataType type, int[] rows, int count) {
+    int position = position(columnId);
+    if (position < 0) {
+      return NullColumns.of(type, count);
+    }
+    int slot = slot(block, position);
+    boolean singly =
+        tier != Tier.COLD
+            && !cached.holds(slot)
+            && (cached.readsSingly(slot, count) || reader.isOversized(block, position));
+    ColumnVector column =
+        singly
+            ? reader.decode(block, position, rows, count)
+            : columnAt(block, position).gather(rows, count);
+    return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** The approximate size of each value of a column that the segment has. */
+  public IntUnaryOperator valueSizes(int block, int columnId) {
+    int position = position(columnId);
+    return reader.valueSizes(
+        block, position, tier == Tier.COLD ? () -> columnAt(block, position) : null);
+  }
+
+  /** As {@link #column}, or null when the block is not in memory. */
+  public @Nullable ColumnVector residentColumn(int block, int columnId, DataType type) {
+    int position = position(columnId);
+    if (position < 0) {
+      return NullColumns.of(type, blockRows(block));
+    }
+    ColumnVector column = cached.peek(slot(block, position));
+    return column == null || column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** Its part of the block cache. */
+  BlockCache.Slots cached() {
+    return cached;
+  }
+
+  /** The number in {@link #cached} of a column in a block, or -1 when the segment is older. */
+  int slotOfColumn(int block, int columnId) {
+    int position = position(columnId);
+    return position < 0 ? -1 : slot(block, position);
+  }
+
+  /** Whether columns of a block are in memory, as far as the segment has them. */
+  public boolean isResident(int block, int[] wantedIds) {
+    for (int columnId : wantedIds) {
+      int position = columnId < 0 ? -1 : position(columnId);
+      if (position >= 0 && !cached.holds(slot(block, position))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Rows of blocks of which a column is in memory. */
+  public long residentRows() {
+    long rows = 0;
+    for (int block = 0; block < blockCount(); block++) {
+      boolean resident = false;
+      for (int position = 2; position < footer.columns().size() && !resident; position++) {
+        resident = cached.holds(slot(block, position));
+      }
+      rows += resident ? blockRows(block) : 0;
+    }
+    return rows;
+  }
+
+  /** The same values with another type of the same layout. */
+  static ColumnVector as(ColumnVector column, DataType type) {
+    return switch (column) {
+      case LongColumn c -> new LongColumn(type, c.values(), c.nulls(), c.size());
+      case DoubleColumn c -> new DoubleColumn(type, c.values(), c.nulls(), c.size());
+      case BytesColumn c -> c.withType(type);
+      case VectorColumn c -> new VectorColumn(type, c.values(), c.nulls(), c.size());
+      case ArrayColumn c ->
+          new ArrayColumn(
+              type,
+              as(c.elements(), Objects.requireNonNull(type.component())),
+              c.offsets(),
+              c.nulls(),
+              c.size());
+    };
+  }
+
+  private int slot(int block, int position) {
+    return block * columnIds.length + position;
+  }
+
+  private ColumnVector columnAt(int block, int position) {
+    return cached.get(slot(block, position), () -> reader.decode(block, position));
+  }
+
+  /**
+   * Takes decoded rows over, so that they need not be decoded when they are read.
+   *
+   * @param columns the table's columns in the order in which they were written
+   */
+  public void warm(int block, long[] rowIds, long[] begins, ColumnVector[] columns) {
+    cached.put(slot(block, 0), new LongColumn(DataType.BIGINT, rowIds, null, rowIds.length));
+    cached.put(slot(block, 1), new LongColumn(DataType.BIGINT, begins, null, begins.length));
+    for (int i = 0; i < columns.length; i++) {
+      // Operators are several times faster on the dictionary that the file has.
+      boolean hasDictionary =
+          tier != Tier.COLD
+              && columns[i] instanceof BytesColumn texts
+              && texts.dictionary() == null
+              && footer.blocks().get(block).parts().get(2 + i).lengthBytes() < texts.byteCount();
+      cached.put(slot(block, 2 + i), hasDictionary ? reader.decode(block, 2 + i) : columns[i]);
+    }
+  }
+
+  /** Columns of blocks that are in memory, numbered through the blocks, ascending. */
+  public int[] residentColumns() {
+    return cached.held();
+  }
+
+  /**
+   * Reads a column of a block before anybody asks for it, unless something that is in use would
+   * have to leave the memory.
+   *
+   * @param number as in {@link #residentColumns}; one that there is not is passed over
+   * @return whether there was room
+   */
+  public boolean prefetch(int number) {
+    int columns = footer.columns().size();
+    return cached.prefetch(number, () -> reader.decode(number / columns, number % columns));
+  }
+
+  /** Gives up the memory of decoded blocks: nobody will read the segment again. */
+  public void release() {
+    released = true;
+    cached.release();
+    reads.release();
+  }
+
+  /**
+   * Tells the store which parts of some blocks will be read: those columns that are not in memory,
+   * and what says which rows a block has where that is not known without.
+   */
+  public void fetchAhead(List<Integer> blocks, int[] columnIds) {
+    List<Span> spans = new ArrayList<>();
+    for (int block : blocks) {
+      if (!isDense(block)) {
+        addMissing(block, 0, spans);
+      }
+      if (minBegin(block) != maxBegin(block)) {
+        addMissing(block, 1, spans);
+      }
+      for (int columnId : columnIds) {
+        int position = columnId < 0 ? -1 : position(columnId);
+        if (position >= 0) {
+          addMissing(block, position, spans);
+        }
+      }
+    }
+    fetchAhead(spans);
+  }
+
+  /** The same for columns of blocks that are numbered as in {@link #residentColumns}. */
+  public void fetchAhead(int[] numbers) {
+    int columns = footer.columns().size();
+    List<Span> spans = new ArrayList<>();
+    for (int number : numbers) {
+      if (number < footer.blocks().size() * columns) {
+        addMissing(number / columns, number % columns, spans);
+      }
+    }
+    fetchAhead(spans);
+  }
+
+  private void fetchAhead(List<Span> spans) {
+    if (tier == Tier.COLD && !spans.isEmpty()) {
+      store.fetchAhead(name, spans);
+    }
+  }
+
+  private void addMissing(int block, int position, List<Span> spans) {
+    if (!cached.holds(slot(block, position))) {
+      spans.add(footer.blocks().get(block).parts().get(position).span());
+    }
+  }
+
+  /**
+   * What of the object tells which rows it has, what their values in some columns are, and where
+   * everything else lies; ascending.
+   */
+  public List<Span> index(Set<Integer> columnIds) {
+    return SegmentIndex.spans(footer, sizeBytes, columnIds);
+  }
+
+  /** What the calling thread has asked of object stores so far. */
+  public RemoteUse use() {
+    return store.use();
+  }
+
+  /**
+   * Reads every block and verifies checksums and row ids.
+   *
+   * @return blocks verified
+   * @throws DatabaseException XX001 naming file and offset
+   */
+  public long verify() {
+    long verified = 0;
+    long lastRowId = 0;
+    for (int block = 0; block < blockCount(); block++) {
+      fetchAhead(footer.blocks().get(block).parts().stream().map(BlockPart::span).toList());
+      for (int position = 0; position < footer.columns().size(); position++) {
+        ColumnVector column = reader.decode(block, position);
+        reader.verifyPages(block, position);
+        if (position == 0) {
+          for (int row = 0; row < column.size(); row++) {
+            long rowId = ((LongColumn) column).get(row);
+            if (rowId <= lastRowId) {
+              throw damaged(
+                  footer.blocks().get(block).parts().getFirst().offsetBytes(),
+                  "row id " + rowId + " follows " + lastRowId);
+            }
+            lastRowId = rowId;
+          }
+        }
+        verified++;
+      }
+    }
+    return verified;
+  }
+}

@@ -1,0 +1,448 @@
+package io.phenixdb.storage.table.state;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.spi.DerivedIndex;
+import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
+import io.phenixdb.storage.engine.spi.RowFeed;
+import io.phenixdb.storage.engine.spi.StoredRows;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.log.effects.EndedRows;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.TableScan;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.VisibleRows;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The vector indexes, full-text indexes and graphs that follow the committed rows. Changed by
+ * whoever applies commits; {@link #find} and {@link #maintain} may be called by any thread.
+ */
+public final class IndexFollowers {
+  private static final Logger LOGGER = LoggerFactory.getLogger(IndexFollowers.class);
+  private static final Set<Tier> NEAR = EnumSet.of(Tier.HOT, Tier.WARM);
+
+  private final DerivedIndexFactory factory;
+  private final SnapshotRegistry snapshots;
+  private final LongFunction<@Nullable TableStore> stores;
+  private final Map<Long, DerivedIndex> indexes = new ConcurrentHashMap<>();
+
+  /** Indexes that are being made, and what each will take beyond what it has by then. */
+  private final Map<DerivedIndex, Long> inTheMaking = new ConcurrentHashMap<>();
+
+  private final StoredRows storedRows;
+
+  /** Held while an index is maintained, so that it is not closed meanwhile. */
+  private final Object maintenance = new Object();
+
+  IndexFollowers(
+      DerivedIndexFactory factory,
+      SnapshotRegistry snapshots,
+      LongFunction<@Nullable TableStore> stores) {
+    this.factory = factory;
+    this.snapshots = snapshots;
+    this.stores = stores;
+    this.storedRows = new CommittedRows(stores);
+  }
+
+  /** The index of a catalog object, or null when it is not built yet or gone. */
+  public @Nullable DerivedIndex find(long objectId) {
+    return indexes.get(objectId);
+  }
+
+  /** All indexes. */
+  public List<DerivedIndex> all() {
+    return List.copyOf(indexes.values());
+  }
+
+  /** What indexes have saved, by the ids of their definitions; null where there is nothing. */
+  @FunctionalInterface
+  public interface SavedIndexes {
+    /** For databases that save nothing. */
+    SavedIndexes NONE = indexId -> null;
+
+    /** A reader from the start. */
+    @Nullable StructureReader open(long indexId);
+  }
+
+  /** Closes the indexes that a catalog no longer has, and builds those that it has in addition. */
+  void reconcile(CatalogVersion catalog, long timestamp) {
+    reconcile(catalog, timestamp, SavedIndexes.NONE);
+  }
+
+  /** As above, with indexes restored from what was saved. */
+  void reconcile(CatalogVersion catalog, long timestamp, SavedIndexes saved) {
+    Map<Long, Plan> wanted = plans(catalog);
+    for (Long id : List.copyOf(indexes.keySet())) {
+      if (!wanted.containsKey(id)) {
+        DerivedIndex dropped = Objects.requireNonNull(indexes.remove(id));
+        snapshots.whenUnpinned(() -> close(dropped));
+      }
+    }
+    wanted.forEach((id, plan) -> {
+      if (!indexes.containsKey(id)) {
+        indexes.put(id, restoreOrBuild(plan, timestamp, saved.open(id)));
+      }
+    });
+  }
+
+  /** Starts or stops counting the memory of an index that is built and not adopted yet. */
+  void setPending(DerivedIndex index, boolean pending) {
+    inTheMaking.compute(index, (_, _) -> pending ? 0L : null);
+  }
+
+  /** Gives a new index the rows that were committed between two watermarks. */
+  void catchUp(DerivedIndex index, Plan plan, Watermark from, Watermark to, LongConsumer read) {
+    for (TableDefinition table : plan.tables()) {
+      feed(index, table, from.below(table.id()), to.timestamp(), EnumSet.allOf(Tier.class), read);
+    }
+  }
+
+  /** Takes indexes that were built beforehand; no row was committed to their tables since. */
+  void adopt(Map<Long, DerivedIndex> built) {
+    indexes.putAll(built);
+  }
+
+  /**
+   * How an index is made.
+   *
+   * @param tables in the order in which it is given their rows
+   */
+  record Plan(String name, Supplier<DerivedIndex> create, List<TableDefinition> tables) {}
+
+  /** How each index of a catalog is made, by its id. */
+  Map<Long, Plan> plans(CatalogVersion catalog) {
+    Map<Long, Plan> plans = new LinkedHashMap<>();
+    catalog.vectorIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
+    catalog.textIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
+    catalog.graphs().values().forEach(graph -> plans.put(graph.id(), plan(graph, catalog)));
+    return plans;
+  }
+
+  private Plan plan(VectorIndexDefinition definition, CatalogVersion catalog) {
+    TableDefinition table = Objects.requireNonNull(catalog.table(definition.tableId()));
+    return new Plan(
+        "vector index " + definition.name(),
+        () -> factory.create(definition, table),
+        List.of(table));
+  }
+
+  private Plan plan(TextIndexDefinition definition, CatalogVersion catalog) {
+    TableDefinition table = Objects.requireNonNull(catalog.table(definition.tableId()));
+    return new Plan(
+        "full-text index " + definition.name(),
+        () -> factory.create(definition, table),
+        List.of(table));
+  }
+
+  private Plan plan(PropertyGraphDefinition definition, CatalogVersion catalog) {
+    return new Plan(
+        "property graph " + definition.name(),
+        () -> factory.create(definition, catalog),
+        definition.tableIds().stream()
+            .map(id -> Objects.requireNonNull(catalog.table(id)))
+            .toList());
+  }
+
+  /** A new index over the rows that a timestamp sees; the caller closes it. */
+  public DerivedIndex build(
+      VectorIndexDefinition definition, CatalogVersion catalog, long timestamp) {
+    return build(plan(definition, catalog), timestamp);
+  }
+
+  /** A new index over the rows that a timestamp sees; the caller closes it. */
+  public DerivedIndex build(
+      TextIndexDefinition definition, CatalogVersion catalog, long timestamp) {
+    return build(plan(definition, catalog), timestamp);
+  }
+
+  /** A new index over the rows that a timestamp sees; the caller closes it. */
+  public DerivedIndex build(
+      PropertyGraphDefinition definition, CatalogVersion catalog, long timestamp) {
+    return build(plan(definition, catalog), timestamp);
+  }
+
+  private DerivedIndex build(Plan plan, long timestamp) {
+    return build(plan, timestamp, rows -> {});
+  }
+
+  DerivedIndex build(Plan plan, long timestamp, LongConsumer read) {
+    DerivedIndex index = plan.create().get();
+    Set<Tier> all = EnumSet.allOf(Tier.class);
+    inTheMaking.put(index, 0L);
+    try {
+      index.load(() -> plan.tables().forEach(table -> feed(index, table, 1, timestamp, all, read)));
+      return index;
+    } catch (RuntimeException | Error e) {
+      index.close();
+      throw e;
+    } finally {
+      inTheMaking.remove(index);
+    }
+  }
+
+  private DerivedIndex restoreOrBuild(
+      Plan plan, long timestamp, @Nullable StructureReader structure) {
+    if (structure == null) {
+      return build(plan, timestamp);
+    }
+    DerivedIndex index = plan.create().get();
+    index.follow(storedRows);
+    StandingRows rows = new StandingRows(index, plan, timestamp);
+    inTheMaking.put(index, structure.sizeBytes());
+    try {
+      index.restore(structure, rows);
+    } catch (DatabaseException e) {
+      if (e.state() != SqlState.DATA_CORRUPTED) {
+        throw e;
+      }
+      LOGGER.warn("{} is built anew: {}", plan.name(), e.getMessage());
+      if (!rows.complete) {
+        index.close();
+        return build(plan, timestamp);
+      }
+    } finally {
+      inTheMaking.remove(index);
+    }
+    return index;
+  }
+
+  /** The rows that a restored index is given. */
+  private final class StandingRows implements RowFeed {
+    private final DerivedIndex index;
+    private final Plan plan;
+    private final long timestamp;
+    private boolean complete;
+
+    StandingRows(DerivedIndex index, Plan plan, long timestamp) {
+      this.index = index;
+      this.plan = plan;
+      this.timestamp = timestamp;
+    }
+
+    @Override
+    public void all() {
+      plan.tables().forEach(table -> feed(index, table, 1, timestamp));
+      complete = true;
+    }
+
+    @Override
+    public void allButCold() {
+      plan.tables().forEach(table -> feed(index, table, 1, timestamp, NEAR, rows -> {}));
+    }
+
+    @Override
+    public void from(long tableId, long firstRowId) {
+      for (TableDefinition table : plan.tables()) {
+        if (table.id() == tableId) {
+          feed(index, table, firstRowId, timestamp);
+        }
+      }
+    }
+
+    @Override
+    public RowIdSet standing(long tableId, long rowIdLimit) {
+      TableStore store = stores.apply(tableId);
+      return store == null ? new RowIdSet() : VisibleRows.of(store, rowIdLimit, timestamp);
+    }
+  }
+
+  private void feed(DerivedIndex index, TableDefinition table, long firstRowId, long timestamp) {
+    feed(index, table, firstRowId, timestamp, EnumSet.allOf(Tier.class), rows -> {});
+  }
+
+  private void feed(
+      DerivedIndex index,
+      TableDefinition table,
+      long firstRowId,
+      long timestamp,
+      Set<Tier> tiers,
+      LongConsumer read) {
+    TableStore store = stores.apply(table.id());
+    if (store == null) {
+      return;
+    }
+    List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
+    int[] wanted =
+        IntStream.range(0, types.size())
+            .filter(column -> index.reads(table.id(), column))
+            .toArray();
+    int[] columns = Arrays.copyOf(wanted, wanted.length + 1);
+    columns[wanted.length] = ScanRequest.ROW_ID;
+    try (BatchCursor cursor =
+        new TableScan(
+                store,
+                table,
+                ColumnSelection.of(table, columns),
+                timestamp,
+                null,
+                new ScanRequest(columns, List.of(), tiers),
+                new ScanStatistics())
+            .from(firstRowId)) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        LongColumn rowIds = (LongColumn) batch.column(wanted.length);
+        index.rowsCommitted(
+            table.id(),
+            Arrays.copyOf(rowIds.values(), batch.size()),
+            NullColumns.around(types, wanted, batch));
+        read.accept(batch.size());
+      }
+    }
+  }
+
+  /** Tells the followers of a table about its new rows. */
+  void rowsCommitted(TableDefinition table, List<InsertedRows> inserted) {
+    List<DerivedIndex> followers = followers(table.id());
+    if (followers.isEmpty()) {
+      return;
+    }
+    for (InsertedRows rows : inserted) {
+      Batch whole = wholeRows(table, rows);
+      for (DerivedIndex index : followers) {
+        index.rowsCommitted(table.id(), rows.rowIds(), whole);
+      }
+    }
+  }
+
+  /** Tells the followers of a table about rows that no snapshot can see any more. */
+  void rowsPurged(long tableId, List<EndedRows> dead) {
+    if (dead.isEmpty()) {
+      return;
+    }
+    for (DerivedIndex index : followers(tableId)) {
+      for (EndedRows rows : dead) {
+        for (long[] rowIds : rows) {
+          index.rowsPurged(tableId, rowIds, rowIds.length);
+        }
+      }
+    }
+  }
+
+  private List<DerivedIndex> followers(long tableId) {
+    if (indexes.isEmpty()) {
+      return List.of();
+    }
+    List<DerivedIndex> followers = new ArrayList<>();
+    for (DerivedIndex index : indexes.values()) {
+      if (index.tableIds().contains(tableId)) {
+        followers.add(index);
+      }
+    }
+    return followers;
+  }
+
+  private static Batch wholeRows(TableDefinition table, InsertedRows rows) {
+    int count = rows.count();
+    Batch written = rows.rows();
+    ColumnVector[] columns = new ColumnVector[table.columns().size()];
+    for (int i = 0; i < columns.length; i++) {
+      ColumnDefinition definition = table.columns().get(i);
+      ColumnVector column = null;
+      for (int j = 0; j < rows.columnIds().length; j++) {
+        if (rows.columnIds()[j] == definition.id()) {
+          column = written.column(j);
+        }
+      }
+      columns[i] = column == null ? NullColumns.of(definition.type(), count) : column;
+    }
+    return Batch.of(count, columns);
+  }
+
+  /** Background work of all indexes. */
+  public void maintain() {
+    RuntimeException failure = null;
+    for (Long id : List.copyOf(indexes.keySet())) {
+      synchronized (maintenance) {
+        DerivedIndex index = indexes.get(id);
+        try {
+          if (index != null) {
+            maintain(index);
+          }
+        } catch (RuntimeException e) {
+          failure = e; // The other indexes have their turn first.
+        }
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** It may read from segments: a snapshot keeps them there. */
+  private void maintain(DerivedIndex index) {
+    SnapshotRegistry.Pin pin = snapshots.pin(() -> Long.MAX_VALUE);
+    try {
+      index.maintain();
+      index.follow(storedRows);
+    } finally {
+      snapshots.unpin(pin);
+    }
+  }
+
+  /** Bytes held in memory by all indexes, and those that will be soon. */
+  public long memoryBytes() {
+    long sum = 0;
+    for (Map.Entry<DerivedIndex, Long> making : inTheMaking.entrySet()) {
+      sum += making.getKey().memoryBytes() + making.getValue();
+    }
+    for (DerivedIndex index : indexes.values()) {
+      sum += index.memoryBytes();
+    }
+    return sum;
+  }
+
+  private void close(DerivedIndex index) {
+    synchronized (maintenance) {
+      index.close();
+    }
+  }
+
+  /** Closes all indexes. */
+  public void close() {
+    indexes.values().forEach(this::close);
+    indexes.clear();
+  }
+
+  /** The tables of the indexes that only the later of two catalogs has. */
+  public Set<Long> newlyIndexedTables(CatalogVersion before, CatalogVersion after) {
+    Map<Long, Plan> added = plans(after);
+    added.keySet().removeAll(plans(before).keySet());
+    return added.values().stream()
+        .flatMap(plan -> plan.tables().stream())
+        .map(TableDefinition::id)
+        .collect(Collectors.toSet());
+  }
+}

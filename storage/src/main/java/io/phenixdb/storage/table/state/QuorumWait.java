@@ -1,0 +1,50 @@
+package io.phenixdb.storage.table.state;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Bounded waits for work that needs a quorum of nodes. Stateless. */
+public final class QuorumWait {
+  /** How long a statement waits for a shard that is unavailable. */
+  public static final long LIMIT_MILLIS = 10_000;
+
+  private QuorumWait() {}
+
+  /** Waits for a future to complete in any way, and returns whether it has. */
+  public static boolean completes(CompletableFuture<?> future, long millis) {
+    return future.isDone()
+        || future
+            .handle((_, _) -> true)
+            .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
+            .join();
+  }
+
+  /** The value of a future; 55000 if it has none within the limit. */
+  public static <T extends @Nullable Object> T await(CompletableFuture<T> future, String what) {
+    if (!completes(future, LIMIT_MILLIS)) {
+      throw unavailable(what);
+    }
+    return join(future);
+  }
+
+  /** The value of a future, or its own exception. */
+  public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
+    try {
+      return future.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** The error of a wait that has reached the limit. */
+  public static DatabaseException unavailable(String what) {
+    return new DatabaseException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "waited %d s for %s; check that a majority of the replicas of every shard is running, and try again"
+            .formatted(LIMIT_MILLIS / 1_000, what));
+  }
+}

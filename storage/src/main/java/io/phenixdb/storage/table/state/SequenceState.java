@@ -1,0 +1,223 @@
+package io.phenixdb.storage.table.state;
+
+import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.engine.SequencePlace;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import java.math.BigInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * A sequence at work. Values are handed out of a range whose end, the ceiling, has gone to the log
+ * before, so that no value is handed out twice even after a crash; what is left of the range is
+ * lost then. Thread-safe.
+ */
+public final class SequenceState {
+  /** Values that are reserved beyond those asked for. */
+  private static final int RESERVE = 128;
+
+  private final SequenceDefinition definition;
+  private final Log log;
+  private Place next;
+  private Place ceiling;
+
+  /** Writes where a sequence goes on after a crash. */
+  @FunctionalInterface
+  public interface Log {
+    /** Completes once that is as durable as a commit. */
+    CompletableFuture<?> write(SequenceAdvance ceiling);
+  }
+
+  /** A place in the sequence: its next value, or none. */
+  private record Place(long value, boolean exhausted) {}
+
+  /**
+   * A sequence at its start.
+   *
+   * @param log writes a ceiling to the log; called before values below it are handed out
+   */
+  public SequenceState(SequenceDefinition definition, Log log) {
+    this.definition = definition;
+    this.log = log;
+    this.next = new Place(definition.start(), false);
+    this.ceiling = next;
+  }
+
+  /** The sequence. */
+  public SequenceDefinition definition() {
+    return definition;
+  }
+
+  /** Where it stands. */
+  public synchronized SequenceAdvance position() {
+    return new SequenceAdvance(definition.id(), next.value(), next.exhausted());
+  }
+
+  /** The value that it gave last, or the one that comes first. */
+  public synchronized SequencePlace place() {
+    if (next.exhausted()) {
+      return new SequencePlace(next.value(), true);
+    }
+    long before = next.value() - definition.increment();
+    boolean given =
+        next.value() != definition.start()
+            && before >= definition.minValue()
+            && before <= definition.maxValue();
+    return new SequencePlace(given ? before : next.value(), given);
+  }
+
+  /** Where it goes on after a crash. */
+  public synchronized SequenceAdvance ceiling() {
+    return new SequenceAdvance(definition.id(), ceiling.value(), ceiling.exhausted());
+  }
+
+  /**
+   * Lets a changed sequence go on where this one is. With another increment it skips the reserved
+   * values, as it does when the log is replayed.
+   */
+  synchronized void handOver(SequenceState changed) {
+    changed.restore(ceiling());
+    if (changed.definition.increment() == definition.increment()) {
+      changed.goOnAt(next);
+    }
+    next = ceiling;
+  }
+
+  private synchronized void goOnAt(Place place) {
+    next = place;
+  }
+
+  /** Goes on at a place that comes from the log or from the manifest. */
+  public synchronized void restore(SequenceAdvance advance) {
+    next = new Place(advance.next(), advance.exhausted());
+    ceiling = next;
+  }
+
+  /**
+   * Goes on behind all values that may have been handed out, whether the log knows of their ceiling
+   * or not: the next one writes a new ceiling.
+   */
+  synchronized void renew() {
+    next = ceiling;
+  }
+
+  /**
+   * Takes consecutive values.
+   *
+   * @return the first of them
+   * @throws DatabaseException 2200H when there are not so many left
+   */
+  public synchronized long take(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException(count + " values of a sequence");
+    }
+    if (remaining(next) < count && definition.cycle()) {
+      boolean up = definition.increment() > 0;
+      next = new Place(up ? definition.minValue() : definition.maxValue(), false);
+      ceiling = next;
+    }
+    if (remaining(next) < count) {
+      throw new DatabaseException(
+          SqlState.SEQUENCE_LIMIT_EXCEEDED,
+          "sequence "
+              + definition.name()
+              + " has no "
+              + count
+              + " values left before its limit "
+              + (definition.increment() > 0 ? definition.maxValue() : definition.minValue()));
+    }
+    long first = next.value();
+    moveTo(forward(next, count));
+    return first;
+  }
+
+  /** Goes on behind a value unless it is there already. */
+  public synchronized void advanceBeyond(long value) {
+    boolean up = definition.increment() > 0;
+    boolean beyond = up ? value >= next.value() : value <= next.value();
+    boolean within = value <= definition.maxValue() && value >= definition.minValue();
+    if (!next.exhausted() && beyond && within) {
+      moveTo(forward(new Place(value, false), 1));
+    }
+  }
+
+  /**
+   * Goes on at a value, or behind it; returns when that is as durable as a commit.
+   *
+   * @throws DatabaseException 22003 outside of the bounds
+   */
+  public void set(long value, boolean taken) {
+    try {
+      move(value, taken).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof DatabaseException failure ? failure : e;
+    }
+  }
+
+  private synchronized CompletableFuture<?> move(long value, boolean taken) {
+    if (value < definition.minValue() || value > definition.maxValue()) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          value
+              + " is out of bounds for sequence "
+              + definition.name()
+              + " ("
+              + definition.minValue()
+              + " to "
+              + definition.maxValue()
+              + ")");
+    }
+    Place place = new Place(value, false);
+    next = taken ? forward(place, 1) : place;
+    ceiling = forward(next, (int) Math.min(RESERVE, remaining(next)));
+    return log.write(ceiling());
+  }
+
+  private void moveTo(Place place) {
+    if (isBeyondCeiling(place)) {
+      Place reserved = forward(place, (int) Math.min(RESERVE, remaining(place)));
+      // Not waited for: a commit that uses the values comes later in the log and waits for both.
+      // A log that is only read throws, and nothing has moved.
+      var unused =
+          log.write(new SequenceAdvance(definition.id(), reserved.value(), reserved.exhausted()));
+      ceiling = reserved;
+    }
+    next = place;
+  }
+
+  private boolean isBeyondCeiling(Place place) {
+    if (ceiling.exhausted()) {
+      return false;
+    }
+    return place.exhausted()
+        || (definition.increment() > 0
+            ? place.value() > ceiling.value()
+            : place.value() < ceiling.value());
+  }
+
+  /** Values from a place to the limit, capped at the largest int. */
+  private long remaining(Place place) {
+    if (place.exhausted()) {
+      return 0;
+    }
+    long increment = definition.increment();
+    long limit = increment > 0 ? definition.maxValue() : definition.minValue();
+    BigInteger span = BigInteger.valueOf(limit).subtract(BigInteger.valueOf(place.value()));
+    BigInteger count = span.divide(BigInteger.valueOf(increment)).add(BigInteger.ONE);
+    return span.signum() * Long.signum(increment) < 0
+        ? 0
+        : count.min(BigInteger.valueOf(Integer.MAX_VALUE)).longValue();
+  }
+
+  private Place forward(Place place, int count) {
+    if (count == 0) {
+      return place;
+    }
+    if (remaining(place) > count) {
+      return new Place(place.value() + definition.increment() * count, false);
+    }
+    return new Place(place.value(), true);
+  }
+}

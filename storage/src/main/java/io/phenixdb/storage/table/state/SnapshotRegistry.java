@@ -1,0 +1,229 @@
+package io.phenixdb.storage.table.state;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live snapshots. They hold back the collection of row versions, and the release of whatever a
+ * transaction that began earlier may still be reading: segments, files, derived indexes.
+ * Thread-safe.
+ */
+public final class SnapshotRegistry {
+  private static final int SLOTS = 16;
+
+  /** Array elements from one slot to the next, so that each has a cache line of its own. */
+  private static final int SLOT_STRIDE = 16;
+
+  /** A pin takes the slot of its thread if that is free, which is cheaper than the set. */
+  private final AtomicReferenceArray<@Nullable Pin> slots =
+      new AtomicReferenceArray<>(SLOTS * SLOT_STRIDE);
+
+  /** The pins that found their slots taken. */
+  private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
+
+  private final AtomicLong sequence = new AtomicLong();
+  private final AtomicLong rewinds = new AtomicLong();
+  private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+
+  /** The oldest snapshot that another node may still bring. */
+  private volatile long horizon = Long.MAX_VALUE;
+
+  private record Deferred(long sequence, Runnable action) {}
+
+  /** One live snapshot. */
+  public static final class Pin {
+    private final long sequence;
+
+    /** The deferred actions from this sequence number on wait for it. Lowered only by a rewind. */
+    private long protectsFrom;
+
+    private final int slot = (int) (Thread.currentThread().threadId() % SLOTS) * SLOT_STRIDE;
+    private volatile long snapshot;
+    private volatile boolean local;
+    private volatile boolean suspended;
+
+    private Pin(long sequence) {
+      this.sequence = sequence;
+      this.protectsFrom = sequence;
+    }
+
+    /** The snapshot's timestamp. */
+    public long snapshot() {
+      return snapshot;
+    }
+
+    /** Protects nothing until {@link SnapshotRegistry#resume}. */
+    public void suspend() {
+      suspended = true;
+    }
+
+    /** Whether it protects nothing. */
+    public boolean isSuspended() {
+      return suspended;
+    }
+
+    /** Moves on to a newer snapshot. */
+    public void moveTo(long newer) {
+      if (newer != snapshot) {
+        snapshot = newer;
+      }
+    }
+
+    /** The identity hash of a new object would cost a call into the JVM. */
+    @Override
+    public int hashCode() {
+      return (int) sequence;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return this == other;
+    }
+  }
+
+  /**
+   * Pins a snapshot.
+   *
+   * @param published reads the newest timestamp; it is called once the pin counts, so that nothing
+   *     that this snapshot sees can be collected in between
+   */
+  public Pin pin(LongSupplier published) {
+    Pin pin = new Pin(sequence.incrementAndGet());
+    if (slots.get(pin.slot) != null || !slots.compareAndSet(pin.slot, null, pin)) {
+      pins.add(pin);
+    }
+    pin.snapshot = published.getAsLong();
+    return pin;
+  }
+
+  /**
+   * Moves a pin back to the snapshot of another one, which must be live during the call. It then
+   * protects all that the other one does.
+   */
+  public void rewind(Pin pin, long snapshot) {
+    synchronized (deferred) {
+      pin.protectsFrom =
+          least(
+              other -> other.snapshot == snapshot ? other.protectsFrom : Long.MAX_VALUE,
+              pin.protectsFrom);
+    }
+    pin.snapshot = snapshot;
+    rewinds.incrementAndGet();
+  }
+
+  /** Pins a snapshot that is read only here, so that other nodes need not retain rows for it. */
+  public Pin pinLocally(long snapshot) {
+    Pin pin = pin(() -> snapshot);
+    pin.local = true;
+    return pin;
+  }
+
+  /**
+   * Makes a suspended pin count again. The caller then reads the newest snapshot and moves it
+   * there.
+   */
+  public void resume(Pin pin) {
+    pin.protectsFrom = sequence.incrementAndGet();
+    pin.suspended = false;
+  }
+
+  /** Ends a snapshot. */
+  public void unpin(Pin pin) {
+    if (!slots.compareAndSet(pin.slot, pin, null)) {
+      pins.remove(pin);
+    }
+  }
+
+  /** Number of live snapshots. */
+  public int size() {
+    int size = pins.size();
+    for (int slot = 0; slot < slots.length(); slot += SLOT_STRIDE) {
+      size += slots.get(slot) == null ? 0 : 1;
+    }
+    return size;
+  }
+
+  /** The oldest live snapshot, or the given newest timestamp when there is none. */
+  public long oldest(long newest) {
+    return oldest(pin -> pin.snapshot, Math.min(newest, horizon));
+  }
+
+  /** As {@link #oldest}, without the snapshots of other nodes and those of {@link #pinLocally}. */
+  public long oldestPinned(long newest) {
+    return oldest(pin -> pin.local ? newest : pin.snapshot, newest);
+  }
+
+  private long oldest(ToLongFunction<Pin> snapshot, long newest) {
+    while (true) {
+      long before = rewinds.get();
+      long oldest = least(snapshot, newest);
+      // A scan may pass a pin before its rewind, and reach the other one after it has ended.
+      if (rewinds.get() == before) {
+        return oldest;
+      }
+    }
+  }
+
+  /** Whether row versions are kept for the snapshots of other nodes. */
+  public boolean hasHorizon() {
+    return horizon != Long.MAX_VALUE;
+  }
+
+  /**
+   * Keeps what snapshots from a timestamp on can see, even before they are pinned. It never falls.
+   */
+  public synchronized void advanceHorizon(long timestamp) {
+    horizon = hasHorizon() ? Math.max(horizon, timestamp) : timestamp;
+  }
+
+  /** Whether row versions of another node's snapshot may be gone. It must be pinned before. */
+  public boolean isBehindHorizon(long snapshot) {
+    return hasHorizon() && snapshot < horizon;
+  }
+
+  /** The least value of any live pin, or a bound if that is less. */
+  private long least(ToLongFunction<Pin> value, long bound) {
+    long least = bound;
+    for (int slot = 0; slot < slots.length(); slot += SLOT_STRIDE) {
+      if (slots.get(slot) instanceof Pin pin && !pin.suspended) {
+        least = Math.min(least, value.applyAsLong(pin));
+      }
+    }
+    for (Pin pin : pins) {
+      if (!pin.suspended) {
+        least = Math.min(least, value.applyAsLong(pin));
+      }
+    }
+    return least;
+  }
+
+  /** Runs an action once every snapshot that is live now has ended. */
+  public void whenUnpinned(Runnable action) {
+    synchronized (deferred) {
+      deferred.add(new Deferred(sequence.get(), action));
+    }
+  }
+
+  /** Runs the deferred actions whose time has come. */
+  public void runDeferred() {
+    List<Runnable> due = new ArrayList<>();
+    synchronized (deferred) {
+      long oldest = least(pin -> pin.protectsFrom, Long.MAX_VALUE);
+      for (Deferred next = deferred.peek();
+          next != null && next.sequence() < oldest;
+          next = deferred.peek()) {
+        due.add(next.action());
+        deferred.remove();
+      }
+    }
+    due.forEach(Runnable::run);
+  }
+}

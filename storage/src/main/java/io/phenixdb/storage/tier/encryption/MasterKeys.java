@@ -1,0 +1,34 @@
+package io.phenixdb.storage.tier.encryption;
+
+import io.phenixdb.storage.error.DatabaseException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whoever keeps master keys: wraps data keys with the newest one, and opens what any of them has
+ * wrapped. Thread-safe.
+ */
+interface MasterKeys {
+  /** Where they are, as {@code encryption_key} names it. */
+  String location();
+
+  /**
+   * Wraps a data key with the newest master key.
+   *
+   * @throws DatabaseException 58030 when they cannot be asked
+   */
+  WrappedKey wrap(DataKey key);
+
+  /**
+   * Opens a wrapped key.
+   *
+   * @throws DatabaseException 55000 naming the master key that is missing, or saying that the one
+   *     there is another; 58030 when they cannot be asked
+   */
+  DataKey unwrap(WrappedKey key);
+
+  /** Where the parts of schemas' keys are, or will be; null where nobody has named a place. */
+  @Nullable KeyParts parts();
+
+  /** How a newer master key is made, for people. */
+  String howToAdd();
+}

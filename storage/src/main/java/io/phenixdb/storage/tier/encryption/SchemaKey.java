@@ -1,0 +1,41 @@
+package io.phenixdb.storage.tier.encryption;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data key of a schema as it is stored, in two parts that say nothing without each other. Its
+ * components are members of ENCRYPTION.json: renaming one changes the format.
+ *
+ * @param schema whose rows it encrypts
+ * @param part the file with the other part, which goes when the schema is dropped; null from then
+ *     on
+ * @param key one part, wrapped by the master key
+ * @param isDoomed whether a commit was about to drop the schema: if that is gone, so must be the
+ *     key
+ */
+record SchemaKey(String schema, @Nullable String part, WrappedKey key, boolean isDoomed) {
+
+  /** The key of a schema that nobody wants to drop. */
+  SchemaKey(String schema, String part, WrappedKey key) {
+    this(schema, part, key, false);
+  }
+
+  /** Its number in the database. */
+  int id() {
+    return (int) key.id();
+  }
+
+  /** Whether the schema was dropped and the key with it. */
+  boolean isDestroyed() {
+    return part == null;
+  }
+
+  /** What is left of it. */
+  SchemaKey destroyed() {
+    return new SchemaKey(schema, null, new WrappedKey(key.id(), "", ""), false);
+  }
+
+  SchemaKey doomed() {
+    return new SchemaKey(schema, part, key, true);
+  }
+}

@@ -1,0 +1,11 @@
+package io.phenixdb.storage.tier.encryption;
+
+/**
+ * A data key as it is stored. Its components are members of ENCRYPTION.json: renaming one changes
+ * the format.
+ *
+ * @param id its number in the database
+ * @param masterKey what the master key that has wrapped it is called
+ * @param wrapped the data key, sealed by the master key, in the form of whoever keeps that
+ */
+record WrappedKey(long id, String masterKey, String wrapped) {}

@@ -1,0 +1,403 @@
+package io.phenixdb.storage.transaction.journal;
+
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ColumnCodec;
+import io.phenixdb.storage.engine.EventJournal.ChangeConsumer;
+import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.json.JsonText;
+import io.phenixdb.storage.runtime.json.RecordJson;
+import io.phenixdb.storage.tier.encryption.Encryption;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change feed: for each commit the rows that it removed, as they were, and those that it added.
+ * Thread-safe.
+ *
+ * <p>An entry: u64 log index, u64 commit timestamp, u32 part number from 0, u8 1 for the last part,
+ * then at most 1 MiB less of the commit's content. The content: {@code varint} number of tables,
+ * for each {@code varint} table id and twice (removed, added) {@code varint} number of batches; a
+ * batch: {@code varint} rows, {@code varint} columns, for each {@code varint} column id, its type
+ * as a string of JSON, the column as in the commit log. With shards the content ends with the u64
+ * timestamp of the commit before. A commit that a crash has cut off is written again from its first
+ * part.
+ */
+public final class ChangeFeed implements AutoCloseable {
+  private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
+  private static final int BYTES_A_MARK = 256 << 10;
+
+  /** What passing an entry costs beside its content, as bytes. */
+  private static final int ENTRY_BYTES = 1 << 10;
+
+  /** No table has this id. An entry with it stands for a commit whose rows are unknown. */
+  private static final long GAP_TABLE = 0;
+
+  private final JournalQueue queue;
+
+  /** Where some commits begin, by log index, as readers have found it: later ones start there. */
+  private final NavigableMap<Long, JournalQueue.Place> marks = new ConcurrentSkipListMap<>();
+
+  /** The same by timestamp, for {@link #readAfter}. */
+  private final NavigableMap<Long, JournalQueue.Place> timeMarks = new ConcurrentSkipListMap<>();
+
+  /** What {@link #completeAfter} has found, until days are deleted. */
+  private @Nullable Long completeAfter;
+
+  private long lastLogIndex;
+  private volatile Gap gap;
+
+  /**
+   * Whether commits are not in the order of the log, or there twice: releases that began a file by
+   * the calendar did that when the clock had been wrong.
+   */
+  private final boolean unordered;
+
+  private ChangeFeed(JournalQueue queue, Ends ends) {
+    this.queue = queue;
+    this.lastLogIndex = ends.last;
+    this.unordered = ends.unordered;
+    this.gap = ends.gap;
+  }
+
+  /** The last commit that is missing, or zeros. Readers get only what follows it. */
+  private record Gap(long logIndex, long timestamp) {}
+
+  /** What is learned while everything is read at opening. */
+  private static final class Ends {
+    long last;
+    boolean unordered;
+    Gap gap = new Gap(0, 0);
+
+    boolean see(ByteReader in) {
+      long index = in.getLong();
+      long timestamp = in.getLong();
+      int part = in.getInt();
+      if (in.getByte() == 1) {
+        if (part == 0 && in.getVarLong() == 1 && in.getVarLong() == GAP_TABLE) {
+          gap = new Gap(index, timestamp);
+        }
+        unordered |= index <= last;
+        last = Math.max(last, index);
+      }
+      return true;
+    }
+  }
+
+  /**
+   * Opens or creates the feed of a folder.
+   *
+   * @param applied index up to which the log may be gone: the feed must have everything before it,
+   *     and can be told again what follows
+   */
+  public static ChangeFeed open(Encryption files, Path folder, Clock clock, long applied)
+      throws IOException {
+    Ends ends = new Ends();
+    JournalQueue queue =
+        JournalQueue.open(
+            files, folder, clock, (number, in) -> ends.see(in), last -> ends.last >= applied);
+    if (ends.unordered) {
+      queue.sealAgain();
+    }
+    return new ChangeFeed(queue, ends);
+  }
+
+  /** The last commit that is whole in the feed. */
+  public synchronized long lastLogIndex() {
+    return lastLogIndex;
+  }
+
+  /**
+   * Appends a commit; one that is there already is left out.
+   *
+   * @param previous the timestamp of the shard's commit before it, or 0 for none; null without
+   *     shards
+   */
+  public synchronized void append(
+      long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
+    if (logIndex <= lastLogIndex) {
+      return;
+    }
+    PartWriter parts = new PartWriter(logIndex, timestamp);
+    parts.content.putVarLong(tables.size());
+    for (FedTable table : tables) {
+      parts.content.putVarLong(table.tableId());
+      write(table.removed(), parts);
+      write(table.added(), parts);
+    }
+    if (previous != null) {
+      parts.content.putLong(previous);
+    }
+    parts.end();
+    lastLogIndex = logIndex;
+  }
+
+  /** Notes a commit whose rows are unknown. Reading from a position before it fails from now on. */
+  public synchronized void appendGap(long logIndex, long timestamp) {
+    FedTable.Batches none = new FedTable.Batches(0, List.of());
+    append(logIndex, timestamp, List.of(new FedTable(GAP_TABLE, none, none)), null);
+    gap = new Gap(logIndex, timestamp);
+  }
+
+  private static void write(FedTable.Batches batches, PartWriter parts) {
+    ByteWriter out = parts.content;
+    out.putVarLong(batches.count());
+    for (ChangedRows batch : batches.rows()) {
+      out.putVarLong(batch.rows().size());
+      out.putVarLong(batch.columnIds().length);
+      for (int i = 0; i < batch.columnIds().length; i++) {
+        ColumnVector column = batch.rows().column(i);
+        out.putVarLong(batch.columnIds()[i]);
+        out.putString(JsonText.write(RecordJson.toJson(column.type())));
+        ColumnCodec.write(column, out);
+      }
+      parts.flush();
+    }
+  }
+
+  /** Cuts the content of a commit into entries while it is written. */
+  private final class PartWriter {
+    final ByteWriter content = new ByteWriter(4096);
+    private final long logIndex;
+    private final long timestamp;
+    private int part;
+
+    PartWriter(long logIndex, long timestamp) {
+      this.logIndex = logIndex;
+      this.timestamp = timestamp;
+    }
+
+    /** Appends what is more than the last part may have. */
+    void flush() {
+      int from = 0;
+      for (; content.size() - from > PART_BYTES; from += PART_BYTES) {
+        append(from, PART_BYTES, false);
+      }
+      if (from > 0) {
+        byte[] rest = Arrays.copyOfRange(content.array(), from, content.size());
+        content.clear();
+        content.putBytes(rest, 0, rest.length);
+      }
+    }
+
+    void end() {
+      flush();
+      append(0, content.size(), true);
+    }
+
+    private void append(int from, int count, boolean last) {
+      ByteWriter out = new ByteWriter(count + 32);
+      out.putLong(logIndex);
+      out.putLong(timestamp);
+      out.putInt(part++);
+      out.putByte(last ? 1 : 0);
+      out.putBytes(content.array(), from, count);
+      queue.append(out.toByteArray());
+    }
+  }
+
+  /**
+   * Gives the commits that a request asks for to the consumer, with their changes of its table.
+   *
+   * @param fromTimestamp stands for the request's moment
+   */
+  public void read(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
+    if (request.afterIndex() != 0) {
+      requireKept(request.afterIndex());
+    }
+    if (!unordered) {
+      readAsWritten(request, fromTimestamp, false, consumer);
+      return;
+    }
+    TreeMap<Long, Runnable> commits = new TreeMap<>();
+    readAsWritten(
+        request,
+        fromTimestamp,
+        false,
+        (index, timestamp, changes) ->
+            commits.put(index, () -> consumer.commit(index, timestamp, changes)));
+    commits.values().stream()
+        .takeWhile(next -> !request.enough().getAsBoolean())
+        .forEach(Runnable::run);
+  }
+
+  /** Gives a table's commits after a timestamp to the consumer, until it has enough. */
+  public void readAfter(
+      long tableId, long timestamp, BooleanSupplier enough, ChangeConsumer consumer) {
+    FeedRequest request = new FeedRequest(tableId, 0, 0, false, enough);
+    if (unordered) {
+      read(request, timestamp + 1, consumer);
+    } else {
+      readAsWritten(request, timestamp + 1, true, consumer);
+    }
+  }
+
+  /**
+   * The timestamp of the last commit up to a log index; 55000 if the feed does not have that index.
+   */
+  public long timestampAt(long logIndex) {
+    requireKept(logIndex);
+    long[] found = {0};
+    queue.read((_, in) -> {
+      boolean reached = in.getLong() <= logIndex;
+      if (reached) {
+        found[0] = Math.max(found[0], in.getLong());
+      }
+      return reached || unordered;
+    });
+    return found[0];
+  }
+
+  /** A timestamp after which the feed has every commit, or null if it is empty. */
+  public synchronized @Nullable Long completeAfter() {
+    if (completeAfter == null) {
+      Pieces pieces = new Pieces();
+      queue.read((_, in) -> {
+        long index = in.getLong();
+        long timestamp = in.getLong();
+        int part = in.getInt();
+        boolean last = in.getByte() == 1;
+        if (part == 0) {
+          pieces.begin(index);
+        }
+        if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
+          ByteReader content = pieces.content();
+          var unused = FeedContent.read(content);
+          completeAfter = content.remaining() == 0 ? timestamp : content.getLong();
+        }
+        return completeAfter == null;
+      });
+    }
+    return completeAfter == null ? null : Math.max(completeAfter, gap.timestamp());
+  }
+
+  private void requireKept(long index) {
+    long[] first = {Long.MAX_VALUE};
+    queue.read((number, in) -> {
+      first[0] = in.getLong();
+      return false;
+    });
+    if (index > lastLogIndex() || index < gap.logIndex() || (index < first[0] && !unordered)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "commit "
+              + index
+              + " is not in the change feed, so changes behind it may be missing: it is older than"
+              + " journal_keep_days or the start of the feed, or of another database; go on behind commit 0 for all that is kept");
+    }
+  }
+
+  private void readAsWritten(
+      FeedRequest request, long fromTimestamp, boolean seeksByTime, ChangeConsumer consumer) {
+    Pieces pieces = new Pieces();
+    NavigableMap<Long, JournalQueue.Place> known = seeksByTime ? timeMarks : marks;
+    Map.Entry<Long, JournalQueue.Place> mark =
+        unordered ? null : known.floorEntry(seeksByTime ? fromTimestamp - 1 : request.afterIndex());
+    long[] unmarkedBytes = {0};
+    queue.readFrom(
+        mark == null ? JournalQueue.Place.START : mark.getValue(),
+        (place, in) -> {
+          long index = in.getLong();
+          long timestamp = in.getLong();
+          int part = in.getInt();
+          boolean last = in.getByte() == 1;
+          if (part == 0 && unmarkedBytes[0] >= BYTES_A_MARK) {
+            unmarkedBytes[0] = 0;
+            long key = seeksByTime ? timestamp : index;
+            if (known.ceilingKey(key) == null) {
+              known.put(key, place);
+            }
+          }
+          unmarkedBytes[0] += in.remaining() + ENTRY_BYTES;
+          if (timestamp < fromTimestamp
+              || index <= Math.max(request.afterIndex(), gap.logIndex())) {
+            return true;
+          }
+          if (part == 0) {
+            pieces.begin(index);
+          }
+          if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
+            for (TableChanges table : FeedContent.read(pieces.content())) {
+              if (table.tableId() == request.tableId()) {
+                consumer.commit(index, timestamp, table);
+              }
+            }
+          }
+          return !request.enough().getAsBoolean();
+        });
+  }
+
+  /** The parts of a commit so far. */
+  private static final class Pieces {
+    private ByteWriter content = new ByteWriter(4096);
+    private long index;
+    private int next;
+
+    void begin(long logIndex) {
+      index = logIndex;
+      next = 0;
+      content.clear();
+    }
+
+    boolean add(long logIndex, int part, byte[] bytes) {
+      if (logIndex != index || part != next) {
+        return false;
+      }
+      content.putBytes(bytes, 0, bytes.length);
+      next++;
+      return true;
+    }
+
+    ByteReader content() {
+      return new ByteReader(content.toByteArray(), "the change feed at log index " + index);
+    }
+  }
+
+  /** Reads every entry; a sentence for what is wrong, or none. */
+  public List<String> verify() {
+    List<String> problems = new ArrayList<>(queue.verifySealed());
+    try {
+      queue.read((number, in) -> true);
+    } catch (RuntimeException e) {
+      problems.add(String.valueOf(e.getMessage()));
+    }
+    return problems;
+  }
+
+  /** Deletes days gone by; see {@code journal_keep_days} and {@code journal_max_bytes}. */
+  public synchronized void retain(long nowMillis, long keepMillis, long maxBytes)
+      throws IOException {
+    completeAfter = null;
+    queue.retain(nowMillis, keepMillis, maxBytes);
+  }
+
+  /** Makes everything appended survive a power failure. */
+  public void force() throws IOException {
+    queue.force();
+  }
+
+  /** Whether it must be closed and opened again. */
+  public boolean isBroken() {
+    return queue.isBroken();
+  }
+
+  @Override
+  public void close() {
+    queue.close();
+  }
+}

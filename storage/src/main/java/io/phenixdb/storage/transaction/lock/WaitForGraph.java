@@ -1,0 +1,138 @@
+package io.phenixdb.storage.transaction.lock;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Who waits for whom, and which waits would never end. Guarded by the mutex of its {@link
+ * LockTable}.
+ */
+final class WaitForGraph {
+  private final Map<Object, Waiter> byCaller = new HashMap<>();
+  private final Map<Long, Waiter> bySession = new HashMap<>();
+
+  /**
+   * What a transaction would wait for, directly or through others.
+   *
+   * @param ownCaller whether that is another transaction of its own caller
+   * @param cycles the waits that lead back to it; without them there is no deadlock
+   * @param reached its own wait and all that it depends on
+   */
+  record Obstacles(boolean ownCaller, Set<Waiter> cycles, Set<Waiter> reached) {}
+
+  void add(Waiter waiter) {
+    waiter.holder.waiting = waiter;
+    byCaller.put(waiter.holder.caller(), waiter);
+    bySession.put(waiter.holder.sessionId(), waiter);
+  }
+
+  void remove(Waiter waiter) {
+    waiter.holder.waiting = null;
+    byCaller.remove(waiter.holder.caller(), waiter);
+    bySession.remove(waiter.holder.sessionId(), waiter);
+  }
+
+  int size() {
+    return byCaller.size();
+  }
+
+  /** What is in the way of a transaction that is about to join a queue. */
+  Obstacles obstacles(Waiter joining) {
+    return search(joining, Waiter::blockers);
+  }
+
+  /** The same if nobody kept their place in a queue. */
+  Obstacles holdersInTheWay(Waiter joining) {
+    return search(joining, waiter -> waiter.queue.conflicting(waiter.holder, waiter.mode));
+  }
+
+  private Obstacles search(Waiter joining, Function<Waiter, List<LockHolder>> edges) {
+    LockHolder origin = joining.holder;
+    Set<Waiter> cycles = new HashSet<>();
+    Set<Waiter> reached = new HashSet<>(Set.of(joining));
+    Set<LockHolder> seen = new HashSet<>();
+    Deque<LockHolder> ahead = new ArrayDeque<>(edges.apply(joining));
+    while (!ahead.isEmpty()) {
+      LockHolder blocker = ahead.remove();
+      if (blocker.caller().equals(origin.caller())) {
+        return new Obstacles(true, Set.of(), reached);
+      }
+      for (Waiter waiter : seen.add(blocker) ? waitsOf(blocker) : List.<Waiter>of()) {
+        if (reached.add(waiter)) {
+          List<LockHolder> blockers = edges.apply(waiter);
+          if (blockers.stream().anyMatch(other -> other == origin || arePartners(other, origin))) {
+            cycles.add(waiter);
+          } else {
+            ahead.addAll(blockers);
+          }
+        }
+      }
+    }
+    return new Obstacles(false, cycles, reached);
+  }
+
+  /** The waits that keep a holder from going on. */
+  private List<Waiter> waitsOf(LockHolder holder) {
+    Waiter partner =
+        bySession.get(holder.sessionId()) instanceof Waiter other
+                && arePartners(other.holder, holder)
+            ? other
+            : null;
+    return Stream.of(holder.waiting, byCaller.get(holder.caller()), partner)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Whether two holders are the transaction and the advisory locks of one session. */
+  private static boolean arePartners(LockHolder one, LockHolder other) {
+    return one.sessionId() == other.sessionId() && one.isAdvisory() != other.isAdvisory();
+  }
+
+  List<Waiter> waiters() {
+    return byCaller.values().stream().filter(waiter -> !waiter.granted.isDone()).toList();
+  }
+
+  /**
+   * Reports the edges, as pairs of a waiting caller and one in its way. Two more vertices join a
+   * session's waits in different lock tables: {@code #id} holds its advisory locks, and {@code !id}
+   * waits for one. They sort before all callers, so they are never the victim. Waits that end by
+   * themselves are left out.
+   */
+  void forEachEdge(BiConsumer<Object, Object> edges) {
+    for (Waiter waiter : waiters()) {
+      if (waiter.isTentative) {
+        continue;
+      }
+      long session = waiter.holder.sessionId();
+      Object from = waiter.holder.isAdvisory() ? "!" + session : waiter.holder.caller();
+      if (session != 0) {
+        edges.accept("#" + session, from);
+      }
+      for (LockHolder blocker : waiter.blockers()) {
+        if (willLetPass(blocker, waiter)) {
+          continue;
+        }
+        edges.accept(from, blocker.isAdvisory() ? "#" + blocker.sessionId() : blocker.caller());
+        if (blocker.sessionId() != 0) {
+          edges.accept(from, "!" + blocker.sessionId());
+        }
+      }
+    }
+  }
+
+  /** Whether a blocker is a schema change that only stands ahead in the queue. */
+  private static boolean willLetPass(LockHolder blocker, Waiter waiter) {
+    return blocker.waiting instanceof Waiter ahead
+        && ahead.yielding != null
+        && !waiter.queue.conflicting(waiter.holder, waiter.mode).contains(blocker);
+  }
+}

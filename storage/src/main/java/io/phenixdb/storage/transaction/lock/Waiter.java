@@ -1,0 +1,63 @@
+package io.phenixdb.storage.transaction.lock;
+
+import io.phenixdb.storage.engine.LockInfo;
+import io.phenixdb.storage.engine.LockMode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction in line for a lock. */
+final class Waiter {
+  final LockHolder holder;
+  final LockMode mode;
+  final LockQueue queue;
+  final long startMillis = System.currentTimeMillis();
+
+  /** Completes when the lock is the transaction's, or when it is chosen as a victim. */
+  final CompletableFuture<Void> granted = new CompletableFuture<>();
+
+  /** Whether it must fail to end a deadlock. */
+  volatile boolean isVictim;
+
+  /** Whether it passes earlier waiters, because keeping its place would be a deadlock. */
+  boolean overtakes;
+
+  /** Whether it is withdrawn in place of any deadlock victim. */
+  boolean isTentative;
+
+  /** Null if it keeps its place in the line. */
+  @Nullable Yielding yielding;
+
+  Waiter(LockHolder holder, LockMode mode, LockQueue queue) {
+    this.holder = holder;
+    this.mode = mode;
+    this.queue = queue;
+  }
+
+  /** Who must end before it gets the lock. */
+  List<LockHolder> blockers() {
+    return queue.before(this);
+  }
+
+  /** The modes that later requests must not conflict with. */
+  int reservedModes() {
+    return yielding != null && yielding.isAside() ? 0 : mode.bit();
+  }
+
+  LockInfo info() {
+    List<Long> sessions =
+        queue.before(this, earlier -> true).stream()
+            .map(LockHolder::sessionId)
+            .distinct()
+            .sorted()
+            .toList();
+    return new LockInfo(
+        holder.sessionId(),
+        queue.claim().kind(),
+        queue.claim().listedId(),
+        mode,
+        false,
+        startMillis,
+        sessions);
+  }
+}

@@ -1,0 +1,18 @@
+package io.phenixdb.storage.index.gpu;
+
+import org.junit.jupiter.api.AfterEach;
+
+/** The binding and the kernels' text, on a driver that interprets them. */
+class StandInCardTest extends GpuConformance {
+  private final StandInDriver driver = new StandInDriver();
+
+  @Override
+  Gpu open() {
+    return driver.gpu(StandInDriver.EAGER);
+  }
+
+  @AfterEach
+  void allIsGivenBack() {
+    driver.close();
+  }
+}

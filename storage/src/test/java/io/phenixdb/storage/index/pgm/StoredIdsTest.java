@@ -1,0 +1,48 @@
+package io.phenixdb.storage.index.pgm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.phenixdb.storage.runtime.file.ScratchFiles;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoredIdsTest {
+  @TempDir private Path folder;
+
+  @Test
+  void itKeepsTheLastIdOfEachKey() {
+    for (GraphMemory memory :
+        new GraphMemory[] {GraphMemory.HEAP, GraphMemory.in(new ScratchFiles(folder), 10_000)}) {
+      Random random = new Random(3);
+      StoredIds ids = new StoredIds(memory);
+      Map<Long, Integer> model = new HashMap<>();
+      for (int i = 0; i < 100_000; i++) {
+        long key = random.nextInt(3) == 0 ? random.nextLong() : random.nextInt(20_000) - 10_000;
+        assertEquals(model.getOrDefault(key, -1), ids.get(key));
+        ids.put(key, i);
+        model.put(key, i);
+      }
+      model.forEach((key, id) -> assertEquals(id, ids.get(key)));
+    }
+  }
+
+  @Test
+  void recordsOfAllPagesAreToldApart() {
+    GrowingRecords records = new GrowingRecords(GraphMemory.in(new ScratchFiles(folder), 1), 16);
+    int count = 300_000;
+    for (int i = 0; i < count; i++) {
+      records.makeRoom(i);
+      records.putLong(i, 0, ~(long) i);
+      records.putInt(i, 8, i + 1);
+    }
+    for (int i = 0; i < count; i++) {
+      assertEquals(~(long) i, records.getLong(i, 0));
+      assertEquals(i + 1, records.getInt(i, 8));
+      assertEquals(0, records.getInt(i, 12));
+    }
+  }
+}

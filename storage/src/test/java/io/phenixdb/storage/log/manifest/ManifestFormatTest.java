@@ -1,0 +1,326 @@
+package io.phenixdb.storage.log.manifest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.TierDefinition;
+import io.phenixdb.storage.catalog.TierMirror;
+import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.ValidTime;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.log.LogPosition;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
+import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
+import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.json.JsonText;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** MANIFEST.json as docs/formats/manifest.md says. */
+class ManifestFormatTest {
+  private static final Path PAGE = Path.of("..", "docs", "formats", "manifest.md");
+  private static final Pattern MEMBER = Pattern.compile("\\| `(\\w+)` \\| .*");
+
+  @TempDir Path folder;
+
+  private static List<String> components(Class<?> type) {
+    return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+  }
+
+  /** Each table's member names, in the order of the page. */
+  private static List<List<String>> memberTables() throws IOException {
+    List<List<String>> tables = new ArrayList<>();
+    boolean within = false;
+    for (String line : Files.readAllLines(PAGE)) {
+      Matcher matcher = MEMBER.matcher(line);
+      if (line.startsWith("|---")) {
+        tables.add(new ArrayList<>());
+        within = true;
+      } else if (within && matcher.matches()) {
+        tables.getLast().add(matcher.group(1));
+      } else {
+        within &= line.startsWith("|");
+      }
+    }
+    return tables;
+  }
+
+  @Test
+  void theMembersAreThoseOfThePageAndTheChecksumIsAsItSays() throws IOException {
+    Manifest manifest =
+        new Manifest(
+            3,
+            new LogPosition(2, 40),
+            99,
+            7,
+            CatalogVersion.empty().contents(),
+            List.of(new SequenceAdvance(5, 6, false)),
+            List.of(
+                new TableFiles(
+                    1,
+                    4096,
+                    List.of(new SegmentFiles(8, Tier.WARM, "a.seg", 10, 11, "a.ends", 12)))),
+            "0123456789abcdef0123456789abcdef",
+            List.of(new IndexFile(13, "a.vix", 14, 15)));
+    ManifestFile.write(new LocalDisk(), folder, manifest);
+    String text = Files.readString(folder.resolve("MANIFEST.json"));
+    Map<?, ?> json = (Map<?, ?>) JsonText.read(text, "test");
+    assertEquals(memberTables().get(0), List.copyOf(json.keySet()));
+    Map<?, ?> body = (Map<?, ?>) json.get("manifest");
+    assertEquals(memberTables().get(1), List.copyOf(body.keySet()));
+    assertEquals(components(Manifest.class), List.copyOf(body.keySet()));
+
+    // The text of the member, brought to the left margin: two spaces a level, a final newline.
+    int start = text.indexOf("\"manifest\": ") + "\"manifest\": ".length();
+    String member = text.substring(start, text.lastIndexOf('}')).stripTrailing();
+    String moved = member.replace("\n  ", "\n") + "\n";
+    CRC32C crc = new CRC32C();
+    crc.update(moved.getBytes(StandardCharsets.UTF_8));
+    assertEquals(crc.getValue(), json.get("crc32c"));
+
+    String page = Files.readString(PAGE);
+    for (Class<?> type : List.of(TableFiles.class, SegmentFiles.class, IndexFile.class)) {
+      components(type).forEach(name -> assertTrue(page.contains("`" + name + "`"), name));
+    }
+  }
+
+  /** An older release must refuse what it would drop, and open everything else. */
+  @Test
+  void onlyACatalogWithNewerPartsHasTheNewerVersion() throws IOException {
+    CatalogVersion plain = CatalogVersion.empty();
+    FunctionDefinition function =
+        new FunctionDefinition(
+            1,
+            new QualifiedName("main", "f"),
+            List.of(),
+            "INTEGER",
+            List.of(),
+            false,
+            FunctionDefinition.Language.SQL,
+            "SELECT 1",
+            false,
+            null,
+            null);
+    assertEquals(1L, writtenVersion(plain));
+    assertEquals(2L, writtenVersion(plain.apply(new CatalogChange.PutFunction(function), 1)));
+  }
+
+  @Test
+  void aTierNeedsTheVersionThatItCameWith() throws IOException {
+    assertEquals(2L, writtenVersion(withTier("/disk", null)));
+    assertEquals(3L, writtenVersion(withTier("s3://bucket", null)));
+    assertEquals(5L, writtenVersion(withTier("/disk", TierMirror.PARQUET)));
+  }
+
+  private static TableDefinition table(
+      @Nullable SystemVersioning versioning, @Nullable ValidTime validTime) {
+    return table(versioning, validTime, null, null);
+  }
+
+  private static TableDefinition table(
+      @Nullable SystemVersioning versioning,
+      @Nullable ValidTime validTime,
+      @Nullable ContinuousAggregate continuous,
+      @Nullable Partitioning partitioning) {
+    return new TableDefinition(
+        1,
+        new QualifiedName("main", "t"),
+        List.of(column(1, "a"), column(2, "b"), column(3, "c")),
+        null,
+        List.of(),
+        List.of(),
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        versioning,
+        validTime,
+        continuous,
+        partitioning,
+        null,
+        null);
+  }
+
+  @Test
+  void aTableWithHistoryNeedsTheVersionThatItCameWithAndIsReadAsItWas() throws IOException {
+    TableDefinition table =
+        table(
+            new SystemVersioning(9, 2, 3, List.of(new TieringDefinition.Step(null, 12, 0))), null);
+    CatalogVersion catalog = CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
+    assertEquals(8L, writtenVersion(catalog));
+    CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
+    assertEquals(table, read.table(1));
+    assertEquals("$history_of_t", read.table(9).name().name());
+    assertEquals(2, read.table(9).tiering().column());
+  }
+
+  @Test
+  void aTableWithAPeriodNeedsTheVersionThatItCameWithAndIsReadAsItWas() throws IOException {
+    TableDefinition table =
+        table(null, new ValidTime("p", 2, 3, List.of(new ValidTime.Key("k", List.of(1)))));
+    CatalogVersion catalog = CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
+    assertEquals(9L, writtenVersion(catalog));
+    CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
+    assertEquals(table, read.table(1));
+  }
+
+  @Test
+  void continuousAggregatesAndPartitionsNeedTheVersionThatTheyCameWith() throws IOException {
+    ContinuousAggregate continuous =
+        new ContinuousAggregate(
+            9,
+            1,
+            List.of(new ContinuousAggregate.Source(7, 0, 60, 0)),
+            List.of(new ContinuousAggregate.AdditiveColumn("a", null)),
+            5,
+            new ContinuousAggregate.Age(1, 0));
+    Partitioning partitioning =
+        new Partitioning(
+            List.of(1),
+            false,
+            null,
+            List.of(new Partitioning.Partition(8, List.of("MINVALUE"), List.of("MAXVALUE"))),
+            false,
+            List.of());
+    for (TableDefinition table :
+        List.of(table(null, null, continuous, null), table(null, null, null, partitioning))) {
+      assertEquals(
+          10L,
+          writtenVersion(CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1)));
+    }
+  }
+
+  private static ColumnDefinition column(int id, String name) {
+    return new ColumnDefinition(
+        id, name, DataType.TIMESTAMP_TZ, false, null, IdentityKind.NONE, 0, null);
+  }
+
+  private static CatalogVersion withTier(String location, @Nullable TierMirror mirror) {
+    TierDefinition tier = new TierDefinition(1, "archive", location, mirror);
+    return CatalogVersion.empty().apply(new CatalogChange.CreateTier(tier), 1);
+  }
+
+  @Test
+  void aColumnWhoseOldRowsHoldAValueNeedsTheNewerVersion() throws IOException {
+    ColumnDefinition column =
+        new ColumnDefinition(1, "c", DataType.BIGINT, true, null, IdentityKind.NONE, 0, null);
+    for (String initial : new String[] {null, "AAAA"}) {
+      TableDefinition table =
+          new TableDefinition(
+              1,
+              new QualifiedName("main", "t"),
+              List.of(column.withInitial(initial)),
+              null,
+              List.of(),
+              List.of(),
+              List.of(),
+              null,
+              null);
+      CatalogVersion catalog =
+          CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
+      assertEquals(initial == null ? 1L : 2L, writtenVersion(catalog));
+    }
+  }
+
+  @Test
+  void aForeignKeyNeedsTheVersionThatItsActionCameWith() throws IOException {
+    assertEquals(1L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, null)));
+    assertEquals(
+        2L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, ReferentialAction.CASCADE)));
+    assertEquals(6L, writtenVersion(withForeignKey(ReferentialAction.RESTRICT, null)));
+    assertEquals(
+        6L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, ReferentialAction.RESTRICT)));
+  }
+
+  @Test
+  void disabledForeignKeysAndARestrictedDefaultSchemaNeedVersion15() throws IOException {
+    CatalogVersion plain = withForeignKey(ReferentialAction.CASCADE, null);
+    TableDefinition table = plain.table(1);
+    TableDefinition disabled =
+        table.withForeignKeys(List.of(table.foreignKeys().getFirst().disabled(false, true)));
+    assertEquals(15L, writtenVersion(plain.apply(new CatalogChange.AlterTable(disabled), 2)));
+    assertEquals(
+        15L,
+        writtenVersion(
+            plain.apply(new CatalogChange.RevokePrivilege(AccessControl.DEFAULT_USAGE), 2)));
+  }
+
+  private static CatalogVersion withForeignKey(
+      ReferentialAction onDelete, @Nullable ReferentialAction onUpdate) {
+    ColumnDefinition column =
+        new ColumnDefinition(1, "c", DataType.BIGINT, true, null, IdentityKind.NONE, 0, null);
+    TableDefinition table =
+        new TableDefinition(
+            1,
+            new QualifiedName("main", "t"),
+            List.of(column),
+            new KeyDefinition("k", List.of(0)),
+            List.of(),
+            List.of(
+                new ForeignKeyDefinition(
+                    "f",
+                    List.of(0),
+                    1,
+                    List.of(0),
+                    onDelete,
+                    onUpdate,
+                    false,
+                    false,
+                    false,
+                    false,
+                    null)),
+            List.of(),
+            null,
+            null);
+    return CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
+  }
+
+  private Object writtenVersion(CatalogVersion catalog) throws IOException {
+    Manifest manifest =
+        new Manifest(
+            1,
+            new LogPosition(1, 1),
+            1,
+            9,
+            catalog.contents(),
+            List.of(),
+            List.of(),
+            null,
+            List.of());
+    ManifestFile.write(new LocalDisk(), folder, manifest);
+    assertEquals(manifest, ManifestFile.read(new LocalDisk(), folder));
+    String text = Files.readString(folder.resolve("MANIFEST.json"));
+    return ((Map<?, ?>) JsonText.read(text, "test")).get("formatVersion");
+  }
+}
