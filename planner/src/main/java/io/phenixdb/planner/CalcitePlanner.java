@@ -23,6 +23,7 @@ import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.FileReads;
 import io.phenixdb.planner.plan.physical.ForeignReads;
@@ -35,6 +36,7 @@ import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.VariableBinder;
 import io.phenixdb.planner.rewrite.routine.Variables;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.security.access.StatementAuthorization;
 import io.phenixdb.planner.statement.ddl.ChangeBinder;
 import io.phenixdb.planner.statement.ddl.CommandPlanner;
@@ -199,6 +201,17 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
+  public PlannedStatement plan(Substatement part, PlanningContext context) {
+    try {
+      return PlanningLimits.ofBuilt(
+          () -> ((StatementTree) part).syntax().apply(context.catalog()),
+          tree -> planFor(tree, context, new SampleValues(List.of())));
+    } catch (RuntimeException | StackOverflowError | AssertionError e) {
+      throw PlanningErrors.translate(e);
+    }
+  }
+
+  @Override
   public PlannedStatement planForValues(
       String sql, PlanningContext context, ParameterCasts casts, List<Object> values) {
     return planAnew(sql, context, casts, new SampleValues(values));
@@ -334,7 +347,8 @@ public final class CalcitePlanner implements StatementPlanner {
       Function<SqlNode, PlannedStatement> plan) {
     try {
       SqlNode statement = parse.get();
-      return PlanningLimits.within(sql, PhenixParser.depth(statement), () -> plan.apply(statement));
+      return PlanningLimits.within(
+          sql.length(), PhenixParser.depth(statement), () -> plan.apply(statement));
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(PlanningErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError | AssertionError e) {

@@ -7,6 +7,7 @@ import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
@@ -36,6 +37,9 @@ public interface StatementPlanner {
 
   /** Plans one statement, some of whose parameters have given types. */
   PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts);
+
+  /** Plans a part of a command, without the cache. */
+  PlannedStatement plan(Substatement part, PlanningContext context);
 
   /**
    * Plans a statement of a routine. Its results keep their own types, and its plan is not cached.

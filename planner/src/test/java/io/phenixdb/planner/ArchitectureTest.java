@@ -94,7 +94,7 @@ class ArchitectureTest {
       }
     }
     assertEquals(
-        "AggregateCandidate ContinuousAggregatePlanner FunctionPlanner GenerationPlanner GraphSyntax IndexPlanner IndexedColumns InheritedAlteration PartitionViews ViewOptions",
+        "AggregateCandidate ContinuousAggregatePlanner FunctionPlanner GenerationPlanner GraphSyntax IndexedColumns InheritedAlteration ViewOptions",
         String.join(" ", others));
   }
 }

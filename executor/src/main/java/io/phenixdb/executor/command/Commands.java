@@ -123,7 +123,7 @@ public final class Commands implements CommandRunner {
       case Command.CreateTableAs create -> definitions.createTableAs(create, parameters, context);
       case Command.InSteps all -> {
         List<String> warnings = new ArrayList<>();
-        for (Command step : all.steps().apply(definitions.texts(all.valuesSql(), context))) {
+        for (Command step : all.steps().apply(definitions.texts(all.values(), context))) {
           warnings.addAll(run(step, parameters, context).warnings());
         }
         yield new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);

@@ -11,6 +11,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
@@ -186,9 +187,9 @@ final class DefinitionCommands {
   }
 
   /** The texts in the one row of a query; none without a query. */
-  List<@Nullable String> texts(@Nullable String sql, CommandContext context) {
+  List<@Nullable String> texts(@Nullable Substatement query, CommandContext context) {
     List<@Nullable String> texts = new ArrayList<>();
-    Batch row = sql == null ? Batch.of(1) : rows(context.plan(sql), context).getFirst();
+    Batch row = query == null ? Batch.of(1) : rows(context.plan(query), context).getFirst();
     for (int i = 0; i < row.width(); i++) {
       texts.add(row.column(i).isNull(0) ? null : ((BytesColumn) row.column(i)).string(0));
     }
@@ -199,7 +200,7 @@ final class DefinitionCommands {
       Command.CreateTableAs create, @Nullable Object[] parameters, CommandContext context) {
     Definition definition = new Definition(context);
     definition.apply(((Command.CreateTableAs) bound(create, context)).changes());
-    PlannedStatement filling = context.plan(create.insertSql());
+    PlannedStatement filling = context.plan(create.insert());
     if (filling instanceof Command.RefreshContinuous refresh) {
       // Before the sources are locked. The commit marks the view stale if they are written
       // meanwhile.
@@ -217,7 +218,7 @@ final class DefinitionCommands {
   }
 
   void setFinalBefore(Command.SetFinalBefore set, CommandContext context) {
-    LongColumn time = (LongColumn) rows(context.plan(set.timeSql()), context).getFirst().column(0);
+    LongColumn time = (LongColumn) rows(context.plan(set.time()), context).getFirst().column(0);
     AggregateRefresh.setFinalBefore(set.view(), time.get(0), context.transaction());
   }
 
@@ -225,14 +226,17 @@ final class DefinitionCommands {
   Outcome refresh(Command.RefreshView refresh, CommandContext context) {
     context.transaction().lock(refresh.view(), LockMode.ACCESS_EXCLUSIVE, false);
     context.transaction().truncate(refresh.view());
-    String insert = refresh.insertSql();
+    Substatement insert = refresh.insert();
     if (insert == null) {
       return Outcome.count(0);
     }
     SecuredObject view = SecuredObject.of(SecuredObject.Kind.TABLE, refresh.view().id());
     String owner = context.transaction().catalog().access().owner(view);
     ExecutionContext execution = context.execution(new @Nullable Object[0], null).asUser(owner);
-    return Outcome.count(modify(context.planAsOwner(insert, refresh.view()), execution));
+    return Outcome.count(
+        modify(
+            context.plan(insert, session -> session.withUser(owner).insideQuery(refresh.view())),
+            execution));
   }
 
   Outcome truncate(Command.Truncate truncate, CommandContext context) {
@@ -258,7 +262,7 @@ final class DefinitionCommands {
     for (Command.SomeRows partition : truncate.partitions()) {
       TableDefinition table =
           Objects.requireNonNull(transaction.catalog().table(partition.table().id()));
-      for (Batch ids : rows(context.planUnlimited(partition.rowIdsSql()), context)) {
+      for (Batch ids : rows(context.planUnlimited(partition.rowIds()), context)) {
         transaction.delete(table, ((LongColumn) ids.column(0)).values(), ids.size());
       }
     }

@@ -9,6 +9,7 @@ import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -56,9 +57,9 @@ final class FillCommand {
         relaxed |= !first.equals(each);
         change.add(first);
       }
-      for (int i = 0; i < command.fillSql().size(); i++) {
-        if (command.onlineSql().isEmpty() || !fillOnline(command.onlineSql().get(i))) {
-          fillUnderLock(command.fillSql().get(i));
+      for (Command.Fill fill : command.fills()) {
+        if (fill.online() == null || !fillOnline(fill.online())) {
+          fillUnderLock(fill.statement());
         }
       }
       if (relaxed) {
@@ -69,8 +70,8 @@ final class FillCommand {
   }
 
   /** Returns false if storage cannot do it. */
-  private boolean fillOnline(String sql) {
-    if (!(plan(sql) instanceof ModifyPlan.Update update)) {
+  private boolean fillOnline(Substatement statement) {
+    if (!(plan(statement) instanceof ModifyPlan.Update update)) {
       return false;
     }
     TableDefinition table = update.table();
@@ -97,8 +98,8 @@ final class FillCommand {
     return true;
   }
 
-  private void fillUnderLock(String sql) {
-    ModifyPlan plan = plan(sql);
+  private void fillUnderLock(Substatement statement) {
+    ModifyPlan plan = plan(statement);
     change.lock();
     if (plan instanceof ModifyPlan.Update update) {
       context.transaction().lock(update.table(), LockMode.SHARE_ROW_EXCLUSIVE, false);
@@ -110,8 +111,8 @@ final class FillCommand {
   }
 
   /** It includes the rows that a policy hides, and spares them the checks that are NOT VALID. */
-  private ModifyPlan plan(String sql) {
-    ModifyPlan plan = ((PlannedStatement.Modification) context.planUnlimited(sql)).plan();
+  private ModifyPlan plan(Substatement statement) {
+    ModifyPlan plan = ((PlannedStatement.Modification) context.planUnlimited(statement)).plan();
     if (!(plan instanceof ModifyPlan.Update update)) {
       return plan;
     }
@@ -152,7 +153,7 @@ final class FillCommand {
       List<ColumnDefinition> columns = new ArrayList<>();
       for (ColumnDefinition column : alter.table().columns()) {
         ColumnVector value =
-            command.constants().get(column.id()) instanceof String constant
+            command.constants().get(column.id()) instanceof Substatement constant
                 ? evaluate(constant)
                 : null;
         // A constant may have a narrower type than it was cast to, as an interval of whole days
@@ -169,9 +170,8 @@ final class FillCommand {
     return true;
   }
 
-  private ColumnVector evaluate(String constant) {
-    PlannedStatement.Query query =
-        (PlannedStatement.Query) context.planUnlimited("SELECT " + constant);
+  private ColumnVector evaluate(Substatement constant) {
+    PlannedStatement.Query query = (PlannedStatement.Query) context.planUnlimited(constant);
     return runner
         .rows(query.plan(), context.execution(new @Nullable Object[0], null))
         .getFirst()

@@ -16,11 +16,12 @@ import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.storage.catalog.ConstraintModes;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The session as the command that it runs sees it. Confined to the session. */
@@ -80,20 +81,12 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
-  public PlannedStatement plan(String sql) {
-    PlannedStatement part = preparer.planPart(sql, session.schema(), transaction(), false);
-    statement.warnOfFiles(part);
-    return part;
-  }
-
-  @Override
-  public PlannedStatement planUnlimited(String sql) {
-    return preparer.planPart(sql, session.schema(), transaction(), true);
-  }
-
-  @Override
-  public PlannedStatement planAsOwner(String sql, TableDefinition view) {
-    return preparer.planAsOwner(sql, view, session.schema(), transaction());
+  public PlannedStatement plan(Substatement part, UnaryOperator<PlanningContext> scope) {
+    PlannedStatement planned =
+        planner()
+            .plan(part, scope.apply(preparer.internalContext(session.schema(), transaction())));
+    statement.warnOfFiles(planned);
+    return planned;
   }
 
   @Override

@@ -19,9 +19,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -279,27 +277,10 @@ final class StatementPreparer {
         && cached.catalog().version() == catalog.version();
   }
 
-  /**
-   * Plans a statement that a command runs as a part of itself.
-   *
-   * @param unlimited whether it reaches all rows, whatever the user may do
-   */
-  PlannedStatement planPart(String sql, String schema, Transaction transaction, boolean unlimited) {
-    PlanningContext context =
-        context(GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, true);
-    return services
-        .planner()
-        .plan(sql, unlimited ? context.withUser(AccessControl.NO_USER).withToken(null) : context);
-  }
-
-  /** Plans the statement that fills a materialized view. */
-  PlannedStatement planAsOwner(
-      String sql, TableDefinition view, String schema, Transaction transaction) {
-    Catalog catalog = transaction.catalog();
-    String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, view.id()));
-    PlanningContext context =
-        context(GeneratedKeys.NONE, catalog, schema, transaction::newObjectId, true);
-    return services.planner().plan(sql, context.withUser(owner).insideQuery(view));
+  /** The context of the statements that a command runs as parts of itself. */
+  PlanningContext internalContext(String schema, Transaction transaction) {
+    return context(
+        GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, true);
   }
 
   /** The session's user stays a superuser as long as no role has that name. */

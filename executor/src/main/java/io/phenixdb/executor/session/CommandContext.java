@@ -9,11 +9,12 @@ import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What a running command may see and change of its session. Confined to the session's thread. */
@@ -50,17 +51,19 @@ public interface CommandContext {
   StatementActivity activity();
 
   /** Plans a statement under the transaction's catalog as it is now. */
-  PlannedStatement plan(String sql);
+  default PlannedStatement plan(Substatement part) {
+    return plan(part, session -> session);
+  }
+
+  /** The same in a context that is derived from the session's. */
+  PlannedStatement plan(Substatement part, UnaryOperator<PlanningContext> scope);
 
   /**
    * The same for what the database does for itself: neither privileges nor row policies limit it.
    */
-  PlannedStatement planUnlimited(String sql);
-
-  /**
-   * Plans the statement that fills a materialized view: as its owner, with the view's own names.
-   */
-  PlannedStatement planAsOwner(String sql, TableDefinition view);
+  default PlannedStatement planUnlimited(Substatement part) {
+    return plan(part, PlanningContext::unrestricted);
+  }
 
   /** What a statement would be planned with if the user sent it now. */
   PlanningContext planning();

@@ -2,6 +2,7 @@ package io.phenixdb.planner.syntax;
 
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
+import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -15,6 +16,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
@@ -287,5 +289,27 @@ public final class Trees {
   /** A query in the order of one expression, with at most some rows unless that is null. */
   public static SqlNode ordered(SqlNode query, SqlNode key, @Nullable SqlNode limit) {
     return new SqlOrderBy(ZERO, query, SqlNodeList.of(CopyingShuttle.copy(key)), null, limit);
+  }
+
+  public static SqlNode parameter(int index) {
+    return new SqlDynamicParam(index, ZERO);
+  }
+
+  /** DEFAULT, as the value of a column. */
+  public static SqlNode defaultValue() {
+    return apply(SqlStdOperatorTable.DEFAULT);
+  }
+
+  /**
+   * An INSERT into some columns, or into all if none is named. Identities take the given values.
+   */
+  public static SqlNode insert(QualifiedName table, List<String> columns, SqlNode rows) {
+    return new InsertStatement(
+        ZERO,
+        name(table),
+        columns.isEmpty() ? null : list(names(columns)),
+        rows,
+        new InsertStatement.Clauses(
+            null, false, InsertStatement.Overriding.SYSTEM_VALUE, null, null));
   }
 }

@@ -4,9 +4,12 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +37,10 @@ final class Frame {
   }
 
   /** The frame for the trigger's WHEN condition, which is a stored definition of its table. */
-  Frame ofCondition(TableDefinition table, String sql) {
+  Frame ofCondition(TableDefinition table, Function<Catalog, @Nullable Binding> binding) {
     Frame frame = new Frame(function, owner, false);
-    frame.condition = session -> session.inside(table.name(), owner).bound(table.id(), sql);
+    frame.condition =
+        session -> session.inside(table.name(), owner).bound(binding.apply(session.catalog()));
     return frame;
   }
 

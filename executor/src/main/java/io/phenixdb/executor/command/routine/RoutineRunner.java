@@ -15,6 +15,8 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.batch.Batch;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -261,16 +264,18 @@ public final class RoutineRunner implements Routines {
         && !holds(
             call,
             new PartitionConditions(call.table())
-                .within(
-                    partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD))) {
+                .within(partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD),
+            new PartitionConditions(call.table())::binding)) {
       return false;
     }
-    return !(call.trigger().condition() instanceof String condition) || holds(call, condition);
+    return !(call.trigger().condition() instanceof String condition)
+        || holds(call, condition, catalog -> catalog.binding(call.table().id(), condition));
   }
 
-  private boolean holds(TriggerCall call, String condition) {
+  private boolean holds(
+      TriggerCall call, String condition, Function<Catalog, @Nullable Binding> binding) {
     Statements statements =
-        new Statements(this, host, cache, frame(call).ofCondition(call.table(), condition));
+        new Statements(this, host, cache, frame(call).ofCondition(call.table(), binding));
     return statements.holds(
         Sql.ofExpression(condition, -1),
         TriggerVariables.of(call, false, Map.of(), statements.context()));

@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,11 +129,13 @@ public final class AggregateRefresh {
     Version version = new Version(refresh.view().id(), context.transaction().catalog().version());
     Plans known = plans.getIfPresent(version);
     if (known == null) {
+      UnaryOperator<PlanningContext> scope =
+          session -> session.unrestricted().insideQuery(refresh.view());
       known =
           new Plans(
-              ((PlannedStatement.Query) context.planUnlimited(refresh.staleSql())).plan(),
-              ((PlannedStatement.Modification) context.planUnlimited(refresh.insertSql())).plan(),
-              ((PlannedStatement.Query) context.planUnlimited(refresh.progressSql())).plan());
+              ((PlannedStatement.Query) context.plan(refresh.stale(), scope)).plan(),
+              ((PlannedStatement.Modification) context.plan(refresh.insert(), scope)).plan(),
+              ((PlannedStatement.Query) context.plan(refresh.progress(), scope)).plan());
       if (version.catalogVersion() >= 0) { // else it is a transaction's own
         plans.put(version, known);
       }

@@ -2,7 +2,7 @@ package io.phenixdb.executor.command.time;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -135,7 +135,8 @@ public final class BackgroundRefresh {
         return;
       }
       session.setOption("lock_timeout", "100");
-      try (PreparedStatement statement = session.prepareOnce(Command.RefreshContinuous.sql(view))) {
+      try (PreparedStatement statement =
+          session.prepareOnce("REFRESH MATERIALIZED VIEW " + ObjectText.name(view.name()))) {
         statement.execute(List.of(), 0, 0).close();
       }
     } catch (DatabaseException e) {

@@ -35,10 +35,7 @@ final class BatchInserter {
       CommandContext context,
       Triggers triggers) {
     this.triggers = triggers;
-    String sql = copy.insertSql(columns);
-    if (!(context.plan(sql) instanceof PlannedStatement.Modification insert)) {
-      throw new IllegalStateException("COPY FROM was planned as no INSERT: " + sql);
-    }
+    var insert = (PlannedStatement.Modification) context.plan(copy.insert().apply(columns));
     this.modification = runner.compile(insert.plan());
     this.types = insert.parameters();
     this.context = context;

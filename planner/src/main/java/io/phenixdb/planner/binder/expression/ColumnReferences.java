@@ -19,7 +19,6 @@ import io.phenixdb.planner.rewrite.tiering.TierRules;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
@@ -155,9 +154,10 @@ public final class ColumnReferences {
         table.partitioning() == null
             ? make.integer(ObjectIds.of(table.id()))
             : expressions.apply(
-                StoredExpression.overPartitionKeys(
-                    table,
-                    StoredSql.expression(new PartitionConditions(table).objectId(table.id()))),
+                new PartitionConditions(table)
+                    .bound(
+                        new PartitionConditions(table).objectId(table.id()),
+                        functions.context().catalog()),
                 Scope.root()
                     .with((name, _) -> name.isSimple() ? source.stored(name.getSimple()) : null));
     RexNode value = functions.coercion().convert(oid, DataType.BIGINT);

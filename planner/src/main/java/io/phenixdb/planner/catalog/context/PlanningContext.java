@@ -219,7 +219,12 @@ public record PlanningContext(
 
   /** The same for examining definitions: in a catalog, with all privileges and no statistics. */
   public PlanningContext unrestrictedIn(Catalog other) {
-    return with(other, _ -> 1).withUser(AccessControl.NO_USER).withToken(null);
+    return with(other, _ -> 1).unrestricted();
+  }
+
+  /** The same with all privileges and without row policies. */
+  public PlanningContext unrestricted() {
+    return withUser(AccessControl.NO_USER).withToken(null);
   }
 
   /** The same with a schema at the front of the search path. */

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.plan.command;
 
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -52,86 +51,66 @@ public sealed interface Command extends PlannedStatement {
    * ALTER TABLE ADD COLUMN with a default and its like: the change, then the modifications that
    * fill or check existing rows.
    *
-   * @param constants where all existing rows get the same value in each new column, an expression
-   *     of it by the column's id; then the modifications need not run
-   * @param onlineSql for each modification an {@link #onlineUpdate}; empty if one changes stored
-   *     values
+   * @param constants where all existing rows get the same value in each new column, a query for it
+   *     by the column's id; then the modifications need not run
    */
   record ChangeAndFill(
       List<CatalogChange> changes,
-      List<String> fillSql,
+      List<Fill> fills,
       List<CatalogChange> after,
-      Map<Integer, String> constants,
-      List<String> onlineSql)
+      Map<Integer, Substatement> constants)
       implements Command {
-    /**
-     * An UPDATE of the rows from an id on, which its parameter gives. It only checks rows and
-     * computes new columns.
-     */
-    public static String onlineUpdate(String update, @Nullable String condition) {
-      return update
-          + " WHERE is_new_row(\"$row_id\", ?)"
-          + (condition == null ? "" : " AND (" + condition + ")");
-    }
-
-    /** Changes for which existing rows are read. */
-    public ChangeAndFill(
-        List<CatalogChange> changes, List<String> fillSql, List<CatalogChange> after) {
-      this(changes, fillSql, after, Map.of(), List.of());
-    }
-
-    /** Changes with nothing to do behind the statements. */
-    public ChangeAndFill(List<CatalogChange> changes, List<String> fillSql) {
-      this(changes, fillSql, List.of());
-    }
-
-    /** Changes with UPDATEs of all rows that only check them and compute new columns. */
-    public static ChangeAndFill online(List<CatalogChange> changes, List<String> updates) {
-      return new ChangeAndFill(
-          changes,
-          updates,
-          List.of(),
-          Map.of(),
-          updates.stream().map(update -> onlineUpdate(update, null)).toList());
+    /** Changes with nothing to do behind the modifications. */
+    public ChangeAndFill(List<CatalogChange> changes, List<Fill> fills) {
+      this(changes, fills, List.of(), Map.of());
     }
   }
 
-  /** CREATE TABLE AS: the change, then an INSERT or a REFRESH as text, planned after the change. */
-  record CreateTableAs(List<CatalogChange> changes, String insertSql, List<DataType> parameters)
+  /**
+   * A modification that fills or checks existing rows.
+   *
+   * @param online the same for the rows from an id on, which its parameter gives; null if it
+   *     changes stored values
+   */
+  record Fill(Substatement statement, @Nullable Substatement online) {
+    /** The same, but never beside writers. */
+    public Fill locking() {
+      return new Fill(statement, null);
+    }
+  }
+
+  /** CREATE TABLE AS: the change, then an INSERT or a REFRESH, planned after the change. */
+  record CreateTableAs(List<CatalogChange> changes, Substatement insert, List<DataType> parameters)
       implements Command {}
 
   /**
    * REFRESH MATERIALIZED VIEW: the view is emptied and filled again.
    *
-   * @param insertSql an INSERT, or null to leave the view empty
+   * @param insert an INSERT, or null to leave the view empty
    */
-  record RefreshView(TableDefinition view, @Nullable String insertSql) implements Command {}
+  record RefreshView(TableDefinition view, @Nullable Substatement insert) implements Command {}
 
   /**
    * REFRESH MATERIALIZED VIEW of a continuous aggregate: its stale rows are replaced.
    *
    * @param withData false to forget all rows that are not final, and compute none
-   * @param staleSql a query for the ids of the rows that are replaced
-   * @param insertSql an INSERT of those that replace them
-   * @param progressSql a query for one row: the largest id of the rows that are added, and the time
+   * @param stale a query for the ids of the rows that are replaced
+   * @param insert an INSERT of those that replace them
+   * @param progress a query for one row: the largest id of the rows that are added, and the time
    *     before which buckets are final now; each NULL where there is none
    */
   record RefreshContinuous(
-      TableDefinition view, boolean withData, String staleSql, String insertSql, String progressSql)
-      implements Command {
-    /** The statement for a view. */
-    public static String sql(TableDefinition view) {
-      return "REFRESH MATERIALIZED VIEW "
-          + Identifiers.text(view.name().schema())
-          + '.'
-          + Identifiers.text(view.name().name());
-    }
-  }
+      TableDefinition view,
+      boolean withData,
+      Substatement stale,
+      Substatement insert,
+      Substatement progress)
+      implements Command {}
 
   /**
    * Says which buckets of a new continuous aggregate are final: those before a query's one value.
    */
-  record SetFinalBefore(TableDefinition view, String timeSql) implements Command {}
+  record SetFinalBefore(TableDefinition view, Substatement time) implements Command {}
 
   /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */
   record PrepareNamed(String name, NamedStatement statement) implements Command {}
@@ -165,18 +144,20 @@ public sealed interface Command extends PlannedStatement {
       List<TableDefinition> tables, List<RestartSequence> restarts, List<SomeRows> partitions)
       implements Command {}
 
-  /** Rows of a table: {@code rowIdsSql} is a query for their ids. */
-  record SomeRows(TableDefinition table, String rowIdsSql) {}
+  /** Rows of a table: {@code rowIds} is a query for their ids. */
+  record SomeRows(TableDefinition table, Substatement rowIds) {}
 
   /**
    * A definition that takes several commands, which may depend on what a query gives.
    *
    * @param tag what the statement did, in upper case
-   * @param valuesSql a query for one row of texts, or null
+   * @param values a query for one row of texts, or null
    * @param steps the commands for these texts, each authorized; or it raises what is wrong
    */
   record InSteps(
-      String tag, @Nullable String valuesSql, Function<List<@Nullable String>, List<Command>> steps)
+      String tag,
+      @Nullable Substatement values,
+      Function<List<@Nullable String>, List<Command>> steps)
       implements Command {}
 
   /** ALTER SEQUENCE RESTART: the sequence goes on with {@code value}. */
@@ -271,6 +252,7 @@ public sealed interface Command extends PlannedStatement {
    * @param file its name, or a pattern; null for STDIN
    * @param data the rows of STDIN where they follow in the statement's text, or null
    * @param format its name, or empty when the file's name tells it
+   * @param insert gives an INSERT with one parameter for each of some columns
    */
   record CopyFrom(
       TableDefinition table,
@@ -280,14 +262,8 @@ public sealed interface Command extends PlannedStatement {
       @Nullable String data,
       String format,
       FileOptions options,
-      @Nullable String conditionSql)
-      implements Command {
-
-    /** INSERT with one parameter for each of some columns, planned and executed in batches. */
-    public String insertSql(List<Integer> ordinals) {
-      return InsertText.of(table, ordinals, conditionSql);
-    }
-  }
+      Function<List<Integer>, Substatement> insert)
+      implements Command {}
 
   /**
    * COPY query TO file.

@@ -6,7 +6,6 @@ import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.cast;
-import static io.phenixdb.planner.syntax.Trees.list;
 import static io.phenixdb.planner.syntax.Trees.minus;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.not;
@@ -15,12 +14,12 @@ import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.text;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
 
-import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.tiering.TierAge;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -148,18 +147,16 @@ public final class AggregateQueries {
             .where(isStale(bucket, Kind.EVERYTHING))
             .build();
     SqlNode insert =
-        new InsertStatement(
-            SqlParserPos.ZERO,
-            name(view.name()),
-            list(all),
-            select(all).from(part(Part.FRESH)).build(),
-            new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
+        Trees.insert(
+            view.name(),
+            each(_ -> true, i -> view.columns().get(i).name()),
+            select(all).from(part(Part.FRESH)).build());
     return new Command.RefreshContinuous(
         view,
         withData,
-        CanonicalText.of(staleRows),
-        CanonicalText.of(insert),
-        CanonicalText.of(select(lastRowId(), finalBefore()).build()));
+        StatementTree.of(staleRows),
+        StatementTree.of(insert),
+        StatementTree.of(select(lastRowId(), finalBefore()).build()));
   }
 
   private SqlNode lastRowId() {

@@ -3,7 +3,10 @@ package io.phenixdb.planner.rewrite.time;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
@@ -18,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Conditions in SQL on the rows of a table with partitions, and on their bounds. Immutable. */
@@ -118,8 +122,46 @@ public final class PartitionConditions {
   /** Whether an index is that of a partition: a partial one whose condition is the bound. */
   public boolean isOf(IndexDefinition index, long viewId) {
     String condition = index.condition(table);
-    return condition != null
-        && condition.equals(CanonicalText.of(StoredSql.expression(within(viewId))));
+    return condition != null && condition.equals(CanonicalText.of(syntax(viewId)));
+  }
+
+  /** Whether a text is the condition of a partition, and some key is hashed or an expression. */
+  public boolean isOverExpressions(String sql) {
+    return partitioning.levels().anyMatch(level -> level.byHash() || !level.expressions().isEmpty())
+        && partitioning.all().anyMatch(each -> sql.equals(CanonicalText.of(syntax(each.viewId()))));
+  }
+
+  /** The condition of a partition, to be stored in its view or index. */
+  public SqlNode syntax(long viewId) {
+    return StoredSql.expression(within(viewId));
+  }
+
+  /** One of these conditions, with the meaning that the keys have in a catalog. */
+  public SqlNode bound(String condition, Catalog catalog) {
+    return StoredExpression.overRows(table, binding(catalog), condition);
+  }
+
+  /** The bindings of the keys on all levels as one; null if a key has none. */
+  public @Nullable Binding binding(Catalog catalog) {
+    List<String> keys =
+        Objects.requireNonNull(table.partitioning())
+            .levels()
+            .flatMap(level -> level.expressions().stream())
+            .toList();
+    List<Binding> all =
+        keys.stream().flatMap(sql -> Stream.ofNullable(catalog.binding(table.id(), sql))).toList();
+    return all.size() < keys.size()
+        ? null
+        : new Binding(
+            table.id(),
+            "",
+            all.isEmpty() ? null : all.getFirst().dialect(),
+            all.stream().flatMap(each -> each.references().stream()).toList());
+  }
+
+  /** What is true for the rows of the partition of a view alone, in every session. */
+  public SqlNode rowsOf(long viewId, Catalog catalog) {
+    return bound(within(viewId), catalog);
   }
 
   /** What is true for the rows of a partition of this level alone. */

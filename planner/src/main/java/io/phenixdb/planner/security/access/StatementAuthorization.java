@@ -78,7 +78,7 @@ public final class StatementAuthorization {
     if (statement instanceof Command.InSteps all) {
       return new Command.InSteps(
           all.tag(),
-          all.valuesSql(),
+          all.values(),
           values ->
               all.steps().apply(values).stream()
                   .map(step -> (Command) authorize(step, context, authorized))
@@ -463,8 +463,7 @@ public final class StatementAuthorization {
           new Command.ChangeCatalog(
               change.tag(), owned(change.changes()), change.notice(), change.restarts());
       case Command.CreateTableAs create ->
-          new Command.CreateTableAs(
-              owned(create.changes()), create.insertSql(), create.parameters());
+          new Command.CreateTableAs(owned(create.changes()), create.insert(), create.parameters());
       default -> statement;
     };
   }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.ddl;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
@@ -79,17 +80,16 @@ public final class ChangeBinder {
               change.tag(), completed(change.changes()), change.notice(), change.restarts());
       case Command.CreateTableAs create ->
           new Command.CreateTableAs(
-              completed(create.changes()), create.insertSql(), create.parameters());
+              completed(create.changes()), create.insert(), create.parameters());
       case Command.ChangeAndFill fill -> {
         List<CatalogChange> all = completed(joined(fill.changes(), fill.after()));
         int first = fill.changes().size();
         // The rows are filled and checked under the new bindings already.
         yield new Command.ChangeAndFill(
             joined(all.subList(0, first), bindChange()),
-            fill.fillSql(),
+            fill.fills(),
             all.subList(first, all.size()),
-            fill.constants(),
-            fill.onlineSql());
+            fill.constants());
       }
       default -> command;
     };
@@ -215,8 +215,15 @@ public final class ChangeBinder {
 
   /**
    * The binding of the text that a new one is a copy of: by LIKE, inheritance or ATTACH PARTITION.
+   * The index of a partition copies the partition keys.
    */
   private @Nullable Binding model(StoredText text, CatalogDifference difference) {
+    if (text.kind() == Kind.INDEX
+        && text.owner(difference.after()) instanceof TableDefinition table
+        && table.partitioning() != null
+        && new PartitionConditions(table).isOverExpressions(text.sql())) {
+      return new PartitionConditions(table).binding(before);
+    }
     Stream<Long> sources =
         switch (text.owner(difference.after())) {
           case TableDefinition table ->

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.statement.ddl;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.CreateToken;
 import io.phenixdb.parser.access.DropPolicy;
@@ -99,6 +98,7 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.changes.Consumers;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.access.CommentPlanner;
 import io.phenixdb.planner.statement.ddl.access.GrantPlanner;
 import io.phenixdb.planner.statement.ddl.access.OwnerPlanner;
@@ -310,7 +310,7 @@ public final class CommandPlanner {
     var unused = scope.queries().columns(consumers.given(advance));
     return new Command.CreateTableAs(
         ((Command.ChangeCatalog) new CreateTablePlanner(scope).plan(create)).changes(),
-        CanonicalText.of(consumers.advance(advance)),
+        StatementTree.of(consumers.advance(advance)),
         scope.queries().parameters());
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Binding;
@@ -13,12 +14,14 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.catalog.StoredTexts;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
@@ -89,6 +92,12 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
       return error;
     }
     throw translated;
+  }
+
+  /** The INSERT of the rows that the query of a materialized view returns. */
+  public static SqlNode filling(TableDefinition view) {
+    return Trees.insert(
+        view.name(), List.of(), StoredSql.query(Objects.requireNonNull(view.query())));
   }
 
   /** A query with the full names of its objects. */

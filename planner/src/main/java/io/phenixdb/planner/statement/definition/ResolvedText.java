@@ -49,7 +49,7 @@ public record ResolvedText(
     SqlNode tree = parse(text);
     ResolvedNames names =
         PlanningLimits.within(
-            text.sql(),
+            text.sql().length(),
             PhenixParser.depth(tree),
             () -> queries.in(context).resolvedNames(asQuery(text, tree, context, queries)));
     DataType target = text.kind().isView() ? null : text.target(context.catalog());

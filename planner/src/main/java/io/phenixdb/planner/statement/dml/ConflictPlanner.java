@@ -15,7 +15,6 @@ import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -193,8 +192,7 @@ final class ConflictPlanner {
     } else if (target.partition() instanceof ViewDefinition partition) {
       partial.add(
           kept(
-              StoredSql.expression(
-                  new PartitionConditions(target.definition()).within(partition.id())),
+              new PartitionConditions(target.definition()).syntax(partition.id()),
               ColumnDefinition.INDEX_CONDITION));
     }
     for (int i = 0; i < keys.size(); i++) {

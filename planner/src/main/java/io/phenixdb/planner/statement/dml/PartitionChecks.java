@@ -5,7 +5,6 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -73,6 +72,6 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
   }
 
   private SqlNode overKeys(String condition) {
-    return StoredExpression.overPartitionKeys(table, StoredSql.expression(condition));
+    return new PartitionConditions(table).bound(condition, scope.context().catalog());
   }
 }

@@ -3,10 +3,9 @@ package io.phenixdb.planner.statement.query;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.logical.table.ReadGuard;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -22,7 +21,6 @@ import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -201,9 +199,8 @@ final class ActingUser {
       @Override
       public RelNode visible(TableDefinition table, LogicalTableScan scan) {
         RelNode rows = super.visible(table, scan);
-        SqlNode bound = ((SqlSelect) StoredSql.query(partition.sql())).getWhere();
         Filter filter =
-            bound == null ? null : filter(table, StoredExpression.overPartitionKeys(table, bound));
+            filter(table, new PartitionConditions(table).rowsOf(partition.id(), own.catalog()));
         return filter == null ? rows : LogicalFilter.create(rows, filter.getCondition());
       }
     };

@@ -1,11 +1,19 @@
 package io.phenixdb.planner.syntax.error;
 
+import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the work of planning one statement, and gives a deep statement the stack that it needs.
@@ -16,6 +24,7 @@ import java.util.function.Supplier;
 public final class PlanningLimits {
   private static final long STEPS = 2_000_000;
   private static final long STEPS_PER_CHARACTER = 200;
+  private static final long CHARACTERS_PER_OPERAND = 10;
 
   /** Calcite takes some kilobytes of stack for each level of a tree. */
   private static final int DEEP_LEVELS = 64;
@@ -26,8 +35,8 @@ public final class PlanningLimits {
   private final long limit;
   private long steps;
 
-  private PlanningLimits(String sql) {
-    this.limit = STEPS + STEPS_PER_CHARACTER * sql.length();
+  private PlanningLimits(long characters) {
+    this.limit = STEPS + STEPS_PER_CHARACTER * characters;
   }
 
   /**
@@ -36,8 +45,8 @@ public final class PlanningLimits {
    * @param depth the depth of its syntax tree
    * @throws DatabaseException 54001 when it takes too many steps
    */
-  public static <T> T within(String sql, int depth, Supplier<T> planning) {
-    PlanningLimits limits = new PlanningLimits(sql);
+  public static <T> T within(long characters, int depth, Supplier<T> planning) {
+    PlanningLimits limits = new PlanningLimits(characters);
     Supplier<T> counted = () -> CancelPoint.during(limits::step, planning);
     try {
       return depth < DEEP_LEVELS ? counted.get() : onDeepStack(counted);
@@ -45,6 +54,24 @@ public final class PlanningLimits {
       // Calcite wraps and sometimes replaces what a step has thrown.
       throw limits.steps > limits.limit ? limits.exceeded() : failure;
     }
+  }
+
+  /** Plans a copy of a tree that has no text. */
+  public static <T> T ofBuilt(Supplier<SqlNode> building, Function<SqlNode, T> planning) {
+    SqlNode tree = ofAnyDepth(() -> CopyingShuttle.copy(building.get()));
+    long characters = CHARACTERS_PER_OPERAND * ofAnyDepth(() -> size(tree));
+    return within(characters, PhenixParser.depth(tree), () -> planning.apply(tree));
+  }
+
+  private static long size(@Nullable SqlNode node) {
+    long size = 1;
+    for (SqlNode child :
+        node instanceof SqlCall call
+            ? call.getOperandList()
+            : node instanceof SqlNodeList list ? list : List.<SqlNode>of()) {
+      size += size(child);
+    }
+    return size;
   }
 
   /** Binds stored texts, whose depth is not known beforehand. */

@@ -2,18 +2,17 @@ package io.phenixdb.planner.syntax.stored;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * In a syntax tree: an expression that is bound as its definition says, wherever it stands.
@@ -37,29 +36,15 @@ public final class StoredExpression extends SqlSpecialOperator {
     return in(context -> context.bound(ownerId, sql), change.apply(StoredSql.expression(sql)));
   }
 
-  /** A condition over the partition keys of a table. */
-  public static SqlNode overPartitionKeys(TableDefinition table, SqlNode condition) {
-    List<String> keys =
-        Objects.requireNonNull(table.partitioning())
-            .levels()
-            .flatMap(level -> level.expressions().stream())
-            .toList();
+  /**
+   * A check or a partition's condition, as it is evaluated for the rows that are written to a
+   * table.
+   */
+  public static SqlNode overRows(TableDefinition table, @Nullable Binding binding, String sql) {
     return in(
-        context -> {
-          List<Binding> all =
-              keys.stream()
-                  .flatMap(sql -> Stream.ofNullable(context.catalog().binding(table.id(), sql)))
-                  .toList();
-          return context.bound(
-              all.size() < keys.size()
-                  ? null
-                  : new Binding(
-                      table.id(),
-                      "",
-                      all.isEmpty() ? null : all.getFirst().dialect(),
-                      all.stream().flatMap(each -> each.references().stream()).toList()));
-        },
-        condition);
+        context ->
+            context.withDialect(Dialect.STANDARD).inside(table.name(), table.id()).bound(binding),
+        StoredSql.expression(sql));
   }
 
   /** The default of a function's parameter. */

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.CatalogFixture;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -314,11 +317,14 @@ final class CommandPlannerTest {
     Command.ChangeAndFill command =
         (Command.ChangeAndFill)
             fixture.command("ALTER TABLE paper ADD COLUMN stars INT DEFAULT 3 NOT NULL");
-    assertEquals("UPDATE main.paper SET stars = DEFAULT", command.fillSql().getFirst());
+    assertEquals(
+        "UPDATE main.paper SET stars = DEFAULT", text(command.fills().getFirst().statement()));
     Command.ChangeAndFill check =
         (Command.ChangeAndFill)
             fixture.command("ALTER TABLE paper ADD CONSTRAINT positive CHECK (words > 0)");
-    assertEquals("UPDATE main.paper SET id = id WHERE NOT (words > 0)", check.fillSql().getFirst());
+    assertEquals(
+        "UPDATE main.paper SET id = id WHERE NOT (words > 0)",
+        text(check.fills().getFirst().statement()));
   }
 
   @Test
@@ -362,7 +368,9 @@ final class CommandPlannerTest {
             fixture.command("CREATE TABLE copy AS SELECT id, topic AS t FROM paper WHERE id > ?");
     TableDefinition table = ((CatalogChange.CreateTable) command.changes().getFirst()).table();
     assertEquals(List.of("id", "t"), names(table));
-    assertTrue(command.insertSql().startsWith("INSERT INTO main.copy SELECT"), command.insertSql());
+    assertEquals(
+        "INSERT INTO main.copy OVERRIDING SYSTEM VALUE SELECT id, topic AS t FROM paper WHERE id > ?",
+        text(command.insert()));
     assertEquals(List.of(DataType.INTEGER), command.parameters());
   }
 
@@ -381,8 +389,8 @@ final class CommandPlannerTest {
     Command.CopyFrom command =
         (Command.CopyFrom) fixture.command("COPY cites FROM 'cites.csv' WITH (FORMAT csv, HEADER)");
     assertEquals(
-        "INSERT INTO main.cites (citing, cited) VALUES (?, ?)",
-        command.insertSql(command.columns()));
+        "INSERT INTO main.cites (citing, cited) OVERRIDING SYSTEM VALUE VALUES ROW(?, ?)",
+        text(command.insert().apply(command.columns())));
     assertEquals("true", command.options().text(FileOption.HEADER));
     assertEquals("csv", command.format());
   }
@@ -429,5 +437,9 @@ final class CommandPlannerTest {
 
   private static List<String> names(TableDefinition table) {
     return table.columns().stream().map(ColumnDefinition::name).toList();
+  }
+
+  private String text(Substatement part) {
+    return CanonicalText.of(((StatementTree) part).syntax().apply(fixture.catalog()));
   }
 }

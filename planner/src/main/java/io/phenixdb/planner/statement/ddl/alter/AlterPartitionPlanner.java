@@ -8,7 +8,6 @@ import io.phenixdb.parser.ddl.alter.AlterTable;
 import io.phenixdb.parser.ddl.alter.DropConstraint;
 import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
@@ -17,6 +16,7 @@ import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.statement.ddl.table.IndexPlanner;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Plans ALTER TABLE of a partition: the constraints that hold for its rows alone. Used once. */
@@ -97,10 +98,7 @@ final class AlterPartitionPlanner {
   private Command addCheck(TableConstraint constraint, CheckDefinition check) {
     boolean notValid = constraint.timing().notValid();
     if (!notValid) {
-      alteration.touch(
-          constraint,
-          alteration.allColumns(),
-          "CASE WHEN " + relation.condition() + " THEN NOT (" + check.sql() + ") END");
+      alteration.verify(constraint, check, relation.view());
     }
     return with(
         Stream.concat(partition.checks().stream(), Stream.of(check.withNotValid(notValid)))
@@ -193,7 +191,10 @@ final class AlterPartitionPlanner {
       alteration.touch(
           set,
           List.of(ordinal),
-          "(" + relation.condition() + ") AND " + Identifiers.text(column.name()) + " IS NULL");
+          now ->
+              Trees.and(
+                  relation.condition(now),
+                  Trees.apply(SqlStdOperatorTable.IS_NULL, Trees.name(column.name()))));
     }
     return with(partition.checks(), List.copyOf(notNull));
   }

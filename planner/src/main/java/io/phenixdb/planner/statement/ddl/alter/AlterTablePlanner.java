@@ -29,7 +29,6 @@ import io.phenixdb.parser.ddl.alter.SetViewOptions;
 import io.phenixdb.parser.foreign.SetForeignOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -361,20 +360,19 @@ public final class AlterTablePlanner {
     constraints.addConditions(draft, added, column.name());
     boolean checked =
         added.stream().anyMatch(c -> c.constraintKind() == TableConstraint.Kind.CHECK);
-    String name = Identifiers.text(column.name());
+    SqlNode value = add.column().properties().defaultValue();
     TypeDefinition domain = scope.catalog().type(column.domainId());
-    boolean constant =
-        ConstantDefaults.isConstant(add.column().properties().defaultValue(), column.type());
+
     boolean restricted = !added.isEmpty() || domain != null || column.type().row() != null;
-    if (constant && !restricted) {
-      alteration.fillAll(add, column, "CAST(" + column.defaultSql() + " AS " + column.type() + ")");
+    if (value != null && !restricted && ConstantDefaults.isConstant(value, column.type())) {
+      alteration.fillAll(add, column, Trees.cast(value, column.type().withCollation(null)));
     } else if (column.identity() != IdentityKind.NONE
         || column.isGenerated()
         || column.defaultSql() != null
         || domain != null) {
-      alteration.fill(add, name, "DEFAULT", null);
+      alteration.fill(add, column.name(), Trees.defaultValue(), null);
     } else if (checked) {
-      alteration.fill(add, name, name, null);
+      alteration.fill(add, column.name(), Trees.name(column.name()), null);
     }
   }
 

@@ -1,30 +1,40 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
-import io.phenixdb.parser.tree.Identifiers;
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.CompanionKeys;
 import io.phenixdb.planner.statement.ddl.table.IndexedColumns;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
@@ -47,9 +57,9 @@ public final class Alteration {
 
   private final DdlScope scope;
   private final List<String> notices = new ArrayList<>();
-  private final Map<Integer, String> constants = new TreeMap<>();
+  private final Map<Integer, Substatement> constants = new TreeMap<>();
   private final Set<String> filledHidden = new HashSet<>();
-  private int filled;
+  private final Map<String, SqlNode> assignments = new LinkedHashMap<>();
 
   /** Whether the collation of a column has changed. */
   boolean recollated;
@@ -63,8 +73,7 @@ public final class Alteration {
    */
   boolean onlyRenames;
 
-  private @Nullable String assignments;
-  private @Nullable String where;
+  private @Nullable Function<Catalog, SqlNode> where;
 
   /** Begins with the table as it is. */
   public Alteration(DdlScope scope, TableDefinition table) {
@@ -106,39 +115,65 @@ public final class Alteration {
    *
    * @param condition which rows, or null for all
    */
-  void fill(@Nullable SqlNode action, String column, String value, @Nullable String condition) {
-    if (assignments != null && (where != null || condition != null)) {
+  void fill(
+      @Nullable SqlNode action,
+      String column,
+      SqlNode value,
+      @Nullable Function<Catalog, SqlNode> condition) {
+    if (!assignments.isEmpty() && (where != null || condition != null)) {
       throw StatementErrors.unsupported(
           action,
           "two actions of this statement need to read the existing rows",
           "write a statement for each");
     }
-    filled++;
-    String assignment = column + " = " + value;
-    assignments = assignments == null ? assignment : assignments + ", " + assignment;
+    if (assignments.put(column, value) != null) {
+      throw StatementErrors.at(
+          action, SqlState.DUPLICATE_COLUMN, "column " + column + " is set twice");
+    }
     where = condition;
   }
 
   /** Gives a new column the same value in all existing rows. */
-  void fillAll(SqlNode action, ColumnDefinition column, String value) {
-    constants.put(column.id(), value);
-    fill(action, Identifiers.text(column.name()), "DEFAULT", null);
+  void fillAll(SqlNode action, ColumnDefinition column, SqlNode value) {
+    constants.put(column.id(), StatementTree.of(select(value).build()));
+    fill(action, column.name(), Trees.defaultValue(), null);
   }
 
   /** Updates rows to what they are, so that every constraint is checked; without columns, none. */
-  void touch(SqlNode action, List<Integer> columns, @Nullable String condition) {
+  void touch(
+      SqlNode action, List<Integer> columns, @Nullable Function<Catalog, SqlNode> condition) {
     for (int ordinal : columns) {
       ColumnDefinition column = draft.columns.get(ordinal);
       if (column.isGenerated()) {
-        fill(action, Identifiers.text(column.name()), "DEFAULT", condition);
+        fill(action, column.name(), Trees.defaultValue(), condition);
         return;
       }
       if (column.identity() != IdentityKind.ALWAYS) {
-        String name = Identifiers.text(column.name());
-        fill(action, name, name, condition);
+        fill(action, column.name(), Trees.name(column.name()), condition);
         return;
       }
     }
+  }
+
+  /** Checks the existing rows of the table, or of the partition of a view, against a constraint. */
+  void verify(SqlNode action, CheckDefinition check, @Nullable ViewDefinition partition) {
+    touch(
+        action,
+        allColumns(),
+        now -> {
+          var rows =
+              new PartitionedRelation(Objects.requireNonNull(now.table(table.id())), partition);
+          // The catalog has the text in its explicit form, which the binding belongs to.
+          CheckDefinition stored =
+              rows.checks().stream()
+                  .filter(each -> each.name().equals(check.name()))
+                  .reduce(check, (_, innermost) -> innermost);
+          SqlNode fails =
+              Trees.not(
+                  StoredExpression.overRows(
+                      rows.table(), now.binding(table.id(), stored.sql()), stored.sql()));
+          return partition == null ? fails : Trees.when(rows.condition(now), fails, null);
+        });
   }
 
   /** The statement's command. */
@@ -167,14 +202,14 @@ public final class Alteration {
       behind.addAll(after);
       behind.addAll(last);
       behind.addAll(comments(true));
-      return new Command.ChangeAndFill(changes, List.of(filling()), behind, Map.of(), online());
+      return new Command.ChangeAndFill(changes, List.of(filling()), behind, Map.of());
     }
     TableDefinition changed = draft.definition();
     // A foreign key is added after its sort keys are filled, so that NOT VALID checks no row.
     List<ForeignKeyDefinition> ready =
         changed.foreignKeys().stream()
             .filter(key ->
-                assignments == null
+                assignments.isEmpty()
                     || key.sortKeyColumns() == null
                     || table.foreignKeys().contains(key))
             .toList();
@@ -189,7 +224,7 @@ public final class Alteration {
       changes.addAll(comments(!before.isEmpty()));
     }
     // The rows of a foreign table are neither filled nor verified.
-    if (assignments == null || table.isForeign()) {
+    if (assignments.isEmpty() || table.isForeign()) {
       changes.addAll(last);
       return new Command.ChangeCatalog(
           tag, changes, notices.isEmpty() ? null : String.join("; ", notices), restarts);
@@ -204,8 +239,7 @@ public final class Alteration {
         changes,
         List.of(filling()),
         last,
-        filled == constants.size() ? constants : Map.of(),
-        online());
+        assignments.size() == constants.size() ? constants : Map.of());
   }
 
   /**
@@ -215,7 +249,7 @@ public final class Alteration {
     CompanionKeys.reconcile(scope, draft);
     for (String column : IndexedColumns.added(table, draft)) {
       if (filledHidden.add(column)) {
-        fill(null, Identifiers.text(column), "DEFAULT", null);
+        fill(null, column, Trees.defaultValue(), null);
       }
     }
   }
@@ -248,16 +282,13 @@ public final class Alteration {
     }
   }
 
-  private String filling() {
-    return where == null ? update() : update() + " WHERE " + where;
-  }
-
-  private List<String> online() {
-    boolean writesRows = regenerated || !Objects.equals(table.versioning(), draft.versioning);
-    return writesRows ? List.of() : List.of(Command.ChangeAndFill.onlineUpdate(update(), where));
-  }
-
-  private String update() {
-    return "UPDATE " + ObjectText.name(draft.name) + " SET " + assignments;
+  private Command.Fill filling() {
+    Function<Catalog, SqlNode> rows = where;
+    Command.Fill fill =
+        StatementTree.fill(
+            draft.name, assignments, now -> rows == null ? List.of() : List.of(rows.apply(now)));
+    return regenerated || !Objects.equals(table.versioning(), draft.versioning)
+        ? fill.locking()
+        : fill;
   }
 }

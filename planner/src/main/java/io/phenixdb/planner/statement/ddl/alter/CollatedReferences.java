@@ -51,25 +51,24 @@ final class CollatedReferences {
     }
     Command.ChangeAndFill own = inSteps(command);
     List<CatalogChange> before = new ArrayList<>();
-    List<String> fills = new ArrayList<>(own.fillSql());
-    List<String> online = new ArrayList<>(own.onlineSql());
+    List<Command.Fill> fills = new ArrayList<>(own.fills());
     List<CatalogChange> after = new ArrayList<>(own.after());
     for (Alteration child : children) {
       Command.ChangeAndFill steps = inSteps(child.command(""));
       before.addAll(steps.changes());
-      fills.addAll(steps.fillSql());
-      online.addAll(steps.onlineSql());
+      fills.addAll(steps.fills());
       after.addAll(steps.after());
     }
     before.addAll(own.changes());
-    return new Command.ChangeAndFill(
-        before, fills, after, Map.of(), online.size() == fills.size() ? online : List.of());
+    if (fills.stream().anyMatch(fill -> fill.online() == null)) {
+      fills.replaceAll(Command.Fill::locking);
+    }
+    return new Command.ChangeAndFill(before, fills, after, Map.of());
   }
 
   private static Command.ChangeAndFill inSteps(Command command) {
     return command instanceof Command.ChangeAndFill steps
         ? steps
-        : new Command.ChangeAndFill(
-            ((Command.ChangeCatalog) command).changes(), List.of(), List.of());
+        : new Command.ChangeAndFill(((Command.ChangeCatalog) command).changes(), List.of());
   }
 }

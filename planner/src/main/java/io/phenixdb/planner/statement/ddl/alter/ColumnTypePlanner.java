@@ -2,9 +2,7 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -15,6 +13,7 @@ import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.SequencePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -193,14 +192,13 @@ final class ColumnTypePlanner {
             "drop the foreign key first");
       }
     }
-    String old = Identifiers.text(alteration.converted.add(ordinal, column));
+    SqlNode value = Trees.name(alteration.converted.add(ordinal, column));
     SqlNode using = set.using();
-    String value = old;
     if (using != null) {
       SqlNode bare = requireNonNull(using.accept(new UnqualifiedColumns(draft.name.name())));
-      value = CanonicalText.of(renamed(bare, column.name()));
+      value = renamed(bare, column.name());
     }
-    alteration.fill(set, Identifiers.text(column.name()), value, null);
+    alteration.fill(set, column.name(), value, null);
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
   }

@@ -54,8 +54,7 @@ final class ConstraintAlterations {
         if (notValid) {
           draft.checks.add(draft.checks.removeLast().withNotValid(true));
         } else {
-          alteration.touch(
-              constraint, alteration.allColumns(), "NOT (" + draft.checks.getLast().sql() + ")");
+          alteration.verify(constraint, draft.checks.getLast(), null);
         }
       }
     }

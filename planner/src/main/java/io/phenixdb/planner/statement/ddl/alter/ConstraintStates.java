@@ -38,7 +38,7 @@ final class ConstraintStates {
       CheckDefinition check = draft.checks.get(i);
       if (check.name().equals(name) && check.notValid()) {
         draft.checks.set(i, check.withNotValid(false));
-        alteration.touch(action, alteration.allColumns(), "NOT (" + check.sql() + ")");
+        alteration.verify(action, check, null);
       }
     }
   }

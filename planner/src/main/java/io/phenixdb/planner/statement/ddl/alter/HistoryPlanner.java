@@ -8,12 +8,15 @@ import io.phenixdb.planner.statement.ddl.table.IndexedColumns;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.TieringPlanner;
 import io.phenixdb.planner.statement.ddl.table.VersioningPlanner;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans ADD, SET and DROP SYSTEM VERSIONING. */
@@ -54,17 +57,22 @@ final class HistoryPlanner {
     if (draft.name.schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
       throw StatementErrors.unsupported(alter, "a temporary table keeps no history", null);
     }
-    int start = append(alteration, alter, SystemVersioning.START, "CLOCK_TIMESTAMP()");
+    int start =
+        append(
+            alteration,
+            alter,
+            SystemVersioning.START,
+            Trees.call(Trees.name("pg_catalog", "clock_timestamp"), List.of()));
     int end =
         append(
             alteration,
             alter,
             SystemVersioning.END,
-            SystemVersioning.initialSql(DataType.TIMESTAMP_TZ));
+            StoredExpression.of(draft.id, SystemVersioning.initialSql(DataType.TIMESTAMP_TZ)));
     new VersioningPlanner(scope).enable(draft, alter.clause(), start, end);
   }
 
-  private int append(Alteration alteration, SqlNode place, String name, String value) {
+  private int append(Alteration alteration, SqlNode place, String name, SqlNode value) {
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     VersioningPlanner.append(alteration.draft, name, columnId);
     alteration.fillAll(place, alteration.draft.columns.getLast(), value);

@@ -9,16 +9,16 @@ import io.phenixdb.parser.ddl.alter.NamedAction;
 import io.phenixdb.parser.ddl.alter.RenameConstraint;
 import io.phenixdb.parser.ddl.alter.SetColumnDefault;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.alter.TypePlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -32,9 +32,11 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 
 /** Plans CREATE DOMAIN and ALTER DOMAIN. */
 public final class DomainPlanner {
@@ -198,23 +200,18 @@ public final class DomainPlanner {
 
   /** The change, and an UPDATE of each column of the domain to what it is, which checks it. */
   private Command verified(String title, TypeDefinition domain) {
-    List<String> updates = new ArrayList<>();
+    List<Command.Fill> updates = new ArrayList<>();
     for (TableDefinition table : scope.catalog().tablesHolding(domain.id())) {
       for (ColumnDefinition column : table.columns()) {
         if (!table.isForeign() && satisfies(column.type(), column.domainId(), domain)) {
-          String name = Identifiers.text(column.name());
+          SqlNode same = column.isGenerated() ? Trees.defaultValue() : Trees.name(column.name());
           updates.add(
-              "UPDATE "
-                  + ObjectText.name(table.name())
-                  + " SET "
-                  + name
-                  + " = "
-                  + (column.isGenerated() ? "DEFAULT" : name));
+              StatementTree.fill(table.name(), Map.of(column.name(), same), _ -> List.of()));
         }
       }
     }
     return updates.isEmpty()
         ? changed(title, domain)
-        : Command.ChangeAndFill.online(List.of(new CatalogChange.PutType(domain)), updates);
+        : new Command.ChangeAndFill(List.of(new CatalogChange.PutType(domain)), updates);
   }
 }

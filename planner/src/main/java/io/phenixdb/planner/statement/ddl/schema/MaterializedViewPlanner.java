@@ -5,19 +5,24 @@ import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.AggregateQueries;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.statement.definition.Definitions;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +62,11 @@ public final class MaterializedViewPlanner {
     }
     TableDefinition table = draft.definition();
     List<CatalogChange> changes = List.of(new CatalogChange.CreateTable(table));
-    String filling =
-        refresh == null ? filling(table, query.sql()) : Command.RefreshContinuous.sql(table);
+    Substatement filling =
+        refresh == null
+            ? filling(table)
+            : StatementTree.of(
+                new RefreshMaterializedView(SqlParserPos.ZERO, Trees.name(name), true));
     return clauses.withData()
         ? new Command.CreateTableAs(changes, filling, List.of())
         : DdlScope.changed(statement.title(), changes);
@@ -67,18 +75,18 @@ public final class MaterializedViewPlanner {
   /** Plans REFRESH MATERIALIZED VIEW. */
   public Command refresh(RefreshMaterializedView statement) {
     TableDefinition table = find(scope, statement.name());
-    String query = table == null ? null : table.query();
-    if (table == null || query == null) {
+    if (table == null) {
       throw undefined(scope, statement.name());
     }
     if (table.continuous() != null) {
       return new AggregateQueries(table, scope.catalog()).refresh(statement.withData());
     }
-    return new Command.RefreshView(table, statement.withData() ? filling(table, query) : null);
+    return new Command.RefreshView(table, statement.withData() ? filling(table) : null);
   }
 
-  private static String filling(TableDefinition table, String query) {
-    return "INSERT INTO " + ObjectText.name(table.name()) + ' ' + query;
+  private static Substatement filling(TableDefinition view) {
+    return new StatementTree(
+        now -> Definitions.filling(Objects.requireNonNull(now.table(view.id()))));
   }
 
   /** The materialized view of a name, or null. */

@@ -1,13 +1,21 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.time.PartitionBound;
+import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
@@ -17,9 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.StringJoiner;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,16 +40,18 @@ final class PartitionBounds {
   private final PartitionedRelation parent;
   private final Partitioning partitioning;
   private final long viewId;
+  private final Catalog catalog;
   private final List<DataType> types = new ArrayList<>();
 
   /** As the statement has them: first those of FROM or IN, then those of TO. */
-  private final List<String> written = new ArrayList<>();
+  private final List<SqlNode> written = new ArrayList<>();
 
   /** A bound for a table; 42P16 for one that is not of its kind. */
   PartitionBounds(PartitionBound bound, PartitionedRelation parent, DdlScope scope) {
     this.bound = bound;
     this.parent = parent;
     this.partitioning = Objects.requireNonNull(parent.partitioning());
+    this.catalog = scope.catalog();
     this.viewId = scope.newId();
     DdlScope.requireNoParameters(bound, "the bound of a partition");
     requireFit();
@@ -53,9 +64,7 @@ final class PartitionBounds {
               ? Objects.requireNonNull(values).get(i)
               : Objects.requireNonNull(to).get(i - size(values));
       types.add(key.get(i % key.size()));
-      String text = CanonicalText.of(value);
-      String word = text.toUpperCase(Locale.ROOT);
-      written.add(isWord(word) ? word : cast(text, types.getLast()));
+      written.add(value);
     }
   }
 
@@ -105,18 +114,13 @@ final class PartitionBounds {
         : text.equals(PartitionConditions.MIN) || text.equals(PartitionConditions.MAX);
   }
 
-  private static String cast(String value, DataType type) {
-    return "CAST(" + value + " AS " + type + ")";
+  private static String word(SqlNode value) {
+    return CanonicalText.of(value).toUpperCase(Locale.ROOT);
   }
 
-  /** The partition with its values as they are written. */
-  Partition written() {
-    return partition(written);
-  }
-
-  /** The same, to be compared with other bounds under the collations of the key. */
-  private Partition collated() {
-    List<String> values = new ArrayList<>(written);
+  /** A bound, to be compared with other bounds under the collations of the key. */
+  private Partition collated(List<String> constants) {
+    List<String> values = new ArrayList<>(constants);
     for (int i = 0; i < values.size(); i++) {
       if (!isWord(values.get(i)) && Collation.of(types.get(i)) instanceof Collation collation) {
         values.set(i, values.get(i) + " COLLATE " + ObjectText.name(collation.name()));
@@ -137,30 +141,57 @@ final class PartitionBounds {
   }
 
   /**
-   * A query for what is wrong, then the values.
+   * A command that computes the values in the session, verifies the bound, and takes some steps.
    *
-   * @param stray a query for rows that are in the way, or null
+   * @param strays gives queries for the rows that are in the way
+   * @param complaint what to say of such rows
    */
-  String valuesSql(@Nullable String stray) {
-    PartitionConditions conditions = new PartitionConditions(parent.table(), partitioning);
-    StringJoiner items = new StringJoiner(", ", "SELECT ", "");
-    items.add(
-        "CASE WHEN %s THEN 'empty' WHEN %s THEN 'overlaps' WHEN %s THEN 'stray' END"
-            .formatted(
-                conditions.isEmpty(collated()),
-                conditions.overlaps(collated()),
-                stray == null ? "FALSE" : "EXISTS (" + stray + ")"));
-    written.forEach(value -> items.add(cast(isWord(value) ? "NULL" : value, DataType.VARCHAR)));
-    return items.toString();
+  Command then(
+      String tag,
+      Function<Partition, List<SelectBuilder>> strays,
+      String complaint,
+      Function<Partition, List<Command>> steps) {
+    List<SqlNode> texts = new ArrayList<>();
+    for (SqlNode value : written) {
+      DataType type = types.get(texts.size()).withCollation(null);
+      texts.add(
+          Trees.cast(
+              isWord(word(value)) ? Trees.text(null) : Trees.cast(value, type), DataType.VARCHAR));
+    }
+    return new Command.InSteps(
+        tag,
+        texts.isEmpty() ? null : StatementTree.of(select(texts).build()),
+        row -> {
+          List<String> constants = constants(row);
+          Partition partition = partition(constants);
+          Substatement query =
+              new StatementTree(_ -> fault(collated(constants), strays.apply(partition)));
+          return List.of(
+              new Command.InSteps(
+                  tag,
+                  query,
+                  found -> {
+                    refuse(found.getFirst(), complaint);
+                    return steps.apply(partition);
+                  }));
+        });
   }
 
-  /**
-   * The partition for the row of {@link #valuesSql}.
-   *
-   * @param stray what to say of rows that are in the way
-   */
-  Partition computed(List<@Nullable String> row, String stray) {
-    String wrong = row.getFirst();
+  /** A query for a word that says what is wrong, or NULL. */
+  private SqlNode fault(Partition partition, List<SelectBuilder> strays) {
+    PartitionConditions level = new PartitionConditions(parent.table(), partitioning);
+    List<SqlNode> found =
+        strays.stream()
+            .<SqlNode>map(rows -> Trees.apply(SqlStdOperatorTable.EXISTS, rows.build()))
+            .toList();
+    SqlNode word = Trees.when(Trees.or(found), Trees.text("stray"), null);
+    word =
+        Trees.when(level.bound(level.overlaps(partition), catalog), Trees.text("overlaps"), word);
+    word = Trees.when(level.bound(level.isEmpty(partition), catalog), Trees.text("empty"), word);
+    return select(word).build();
+  }
+
+  private void refuse(@Nullable String wrong, String stray) {
     if (wrong != null) {
       throw StatementErrors.at(
           bound,
@@ -171,15 +202,22 @@ final class PartitionBounds {
             default -> stray;
           });
     }
+  }
+
+  /** The values as the catalog stores them. */
+  private List<String> constants(List<@Nullable String> row) {
     List<String> constants = new ArrayList<>();
     for (int i = 0; i < written.size(); i++) {
-      String value = row.get(i + 1);
-      if (value == null && !isWord(written.get(i))) {
+      String value = row.get(i);
+      if (value == null && !isWord(word(written.get(i)))) {
         throw StatementErrors.at(
             bound, SqlState.INVALID_OBJECT_DEFINITION, "a value of the bound is NULL");
       }
-      constants.add(value == null ? written.get(i) : cast(ObjectText.literal(value), types.get(i)));
+      constants.add(
+          value == null
+              ? word(written.get(i))
+              : "CAST(" + ObjectText.literal(value) + " AS " + types.get(i) + ")");
     }
-    return partition(constants);
+    return constants;
   }
 }

@@ -1,21 +1,23 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.alter.AddConstraint;
 import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PartitionStatement;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -28,12 +30,13 @@ import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TABLE ... PARTITION OF, ATTACH PARTITION and DETACH PARTITION. Used once. */
@@ -102,16 +105,12 @@ public final class PartitionPlanner {
     Partitioning own = clause == null ? null : PartitionKeys.plan(clause, table, scope);
     requireRoom(own);
     List<Integer> order = parent.view() == null ? List.of() : parent.path().getLast().columnOrder();
-    String taken = inDefault(bounds.written());
-    return new Command.InSteps(
+    return bounds.then(
         statement.title(),
-        bounds.valuesSql(taken),
-        row -> {
-          Partition partition =
-              bounds
-                  .computed(row, "the default partition has rows within the bound")
-                  .with(own)
-                  .withColumnOrder(order);
+        this::inDefault,
+        "the default partition has rows within the bound",
+        computed -> {
+          Partition partition = computed.with(own).withColumnOrder(order);
           List<CatalogChange> changes = Partitions.changes(with(partition), scope.catalog());
           changes.add(view(partition, name));
           return List.of(DdlScope.changed(statement.title(), changes));
@@ -141,23 +140,21 @@ public final class PartitionPlanner {
   }
 
   /** What is true for the rows of a new partition alone. */
-  private String condition(Partition partition) {
-    return "("
-        + parent.condition()
-        + ") AND ("
-        + new PartitionConditions(table, level).of(partition)
-        + ")";
+  private SqlNode condition(Partition partition) {
+    PartitionConditions own = new PartitionConditions(table, level);
+    return Trees.and(
+        parent.condition(scope.catalog()), own.bound(own.of(partition), scope.catalog()));
   }
 
-  /** A query for the rows of the default partition that a new one would take; null without one. */
-  private @Nullable String inDefault(Partition partition) {
+  /** A query for the rows that a new partition would take from the default one, if there is one. */
+  private List<SelectBuilder> inDefault(Partition partition) {
     return level.partitions().stream().anyMatch(Partition::isDefault)
-        ? rows(table.name(), condition(partition))
-        : null;
+        ? List.of(rows(table.name(), condition(partition)))
+        : List.of();
   }
 
-  private static String rows(QualifiedName of, String condition) {
-    return "SELECT 1 FROM " + ObjectText.name(of) + " WHERE " + condition;
+  private static SelectBuilder rows(QualifiedName of, SqlNode condition) {
+    return select(Trees.number(1)).from(Trees.name(of)).where(condition);
   }
 
   private TableDefinition with(Partition partition) {
@@ -178,8 +175,6 @@ public final class PartitionPlanner {
     attached.requireFit(statement.name());
     requireRoom(other.partitioning());
     PartitionBounds bounds = bounds();
-    String outside = rows(other.name(), "(" + condition(bounds.written()) + ") IS NOT TRUE");
-    String taken = inDefault(bounds.written());
     DropSet drops = new DropSet(scope, false);
     drops.add(other);
     // The views of its own partitions stay, and are pointed to the table.
@@ -187,15 +182,16 @@ public final class PartitionPlanner {
         drops.changes(statement).stream()
             .filter(change -> !(change instanceof CatalogChange.DropView))
             .toList();
-    return new Command.InSteps(
+    return bounds.then(
         statement.title(),
-        bounds.valuesSql(taken == null ? outside : outside + " UNION ALL " + taken),
-        row -> {
-          Partition partition =
-              attached.as(
-                  bounds.computed(
-                      row,
-                      "its rows are not all within the bound, or the default partition has such"));
+        computed -> {
+          SqlNode outside = Trees.apply(SqlStdOperatorTable.IS_NOT_TRUE, condition(computed));
+          return Stream.concat(Stream.of(rows(other.name(), outside)), inDefault(computed).stream())
+              .toList();
+        },
+        "its rows are not all within the bound, or the default partition has such",
+        computed -> {
+          Partition partition = attached.as(computed);
           List<CatalogChange> views =
               new ArrayList<>(PartitionViews.changes(with(partition), scope.catalog()));
           views.add(view(partition, other.name()));
@@ -212,20 +208,21 @@ public final class PartitionPlanner {
               new Command.LockTables(List.of(other), LockMode.ACCESS_EXCLUSIVE, false, false),
               new Command.ChangeAndFill(
                   List.of(new CatalogChange.AlterTable(with(partition))),
-                  List.of(copying(other.name(), table.name())),
-                  dropped),
+                  List.of(copying(other.name(), table.name(), null)),
+                  dropped,
+                  Map.of()),
               new Command.ChangeCatalog(statement.title(), views, attached.notice()));
         });
   }
 
-  private String copying(QualifiedName from, QualifiedName to) {
-    String columns =
+  private Command.Fill copying(QualifiedName from, QualifiedName to, @Nullable SqlNode condition) {
+    List<String> columns =
         table.visibleColumns().stream()
             .filter(column -> !column.isGenerated())
-            .map(column -> Identifiers.text(column.name()))
-            .collect(Collectors.joining(", "));
-    return "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM %s"
-        .formatted(ObjectText.name(to), columns, columns, ObjectText.name(from));
+            .map(column -> column.name())
+            .toList();
+    SelectBuilder rows = select(Trees.names(columns)).from(Trees.name(from)).where(condition);
+    return new Command.Fill(new StatementTree(_ -> Trees.insert(to, columns, rows.build())), null);
   }
 
   /** The rows move into a table that takes the place of the view. */
@@ -248,7 +245,7 @@ public final class PartitionPlanner {
             new Command.ChangeAndFill(
                 List.of(),
                 List.of(
-                    copying(table.name(), partition.name()) + " WHERE " + partition.condition())),
+                    copying(table.name(), partition.name(), partition.condition(scope.catalog())))),
             new Command.Truncate(
                 List.of(),
                 List.of(),

@@ -1,12 +1,17 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
+
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -62,7 +67,7 @@ public final class Partitions {
       return null;
     }
     return cascade
-        ? rows(partition.table(), partition.id())
+        ? rows(partition.table(), partition.id(), scope.catalog())
         : rows(name, partition.table(), partition.id(), scope);
   }
 
@@ -85,15 +90,15 @@ public final class Partitions {
             "DELETE its rows, which does what the key says; or drop the key first");
       }
     }
-    return rows(table, viewId);
+    return rows(table, viewId, scope.catalog());
   }
 
-  private static Command.SomeRows rows(TableDefinition table, long viewId) {
-    return new Command.SomeRows(
-        table,
-        "SELECT \"$row_id\" FROM %s WHERE %s"
-            .formatted(
-                ObjectText.name(table.name()), new PartitionConditions(table).within(viewId)));
+  private static Command.SomeRows rows(TableDefinition table, long viewId, Catalog catalog) {
+    SelectBuilder ids =
+        select(Trees.name(HiddenColumns.ROW_ID))
+            .from(Trees.name(table.name()))
+            .where(new PartitionConditions(table).rowsOf(viewId, catalog));
+    return new Command.SomeRows(table, new StatementTree(_ -> ids.build()));
   }
 
   static Partitioning partitioning(TableDefinition table) {

@@ -1,16 +1,18 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
+import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -66,7 +68,7 @@ final class PrebuiltViewPlanner {
               .type();
       steps.add(
           new Command.SetFinalBefore(
-              view, "SELECT CAST(" + CanonicalText.of(time) + " AS " + type + ")"));
+              view, StatementTree.of(select(Trees.cast(time, type)).build())));
     }
     return new Command.InSteps(statement.title(), null, values -> steps);
   }

@@ -3,7 +3,6 @@ package io.phenixdb.planner.statement.ddl.session;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.names;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.CopyStatement;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.parser.tree.OptionEntry;
@@ -17,10 +16,12 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.command.ShownResults;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -31,11 +32,13 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.jspecify.annotations.Nullable;
 
 /** Plans COPY FROM and TO. */
 public final class CopyPlanner {
@@ -125,7 +128,38 @@ public final class CopyPlanner {
         statement.data(),
         format,
         options,
-        statement.condition() == null ? null : CanonicalText.of(statement.condition()));
+        ordinals -> StatementTree.of(insert(table, ordinals, statement.condition())));
+  }
+
+  private static SqlNode insert(
+      TableDefinition table, List<Integer> ordinals, @Nullable SqlNode condition) {
+    List<String> names = ordinals.stream().map(i -> table.columns().get(i).name()).toList();
+    List<SqlNode> values = new ArrayList<>();
+    for (int ordinal : ordinals) {
+      SqlNode value = Trees.parameter(values.size());
+      values.add(
+          condition == null
+              ? value
+              : Trees.cast(value, unbounded(table.columns().get(ordinal).type())));
+    }
+    SqlNode rows =
+        condition == null
+            ? Trees.values(List.of(Trees.row(values)))
+            : select(Trees.star())
+                .from(select(Trees.aliased(values, names)).build(), table.name().name())
+                .where(condition)
+                .build();
+    return Trees.insert(table.name(), names, rows);
+  }
+
+  /** A cast would cut a string that is too long, where the assignment refuses it. */
+  private static DataType unbounded(DataType type) {
+    return switch (type.kind()) {
+      case CHAR, VARCHAR -> DataType.VARCHAR;
+      case VARBINARY -> DataType.VARBINARY;
+      case ARRAY -> DataType.array(unbounded(Objects.requireNonNull(type.component())));
+      default -> type;
+    };
   }
 
   /**

@@ -1,17 +1,19 @@
 package io.phenixdb.planner.statement.ddl.table;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.ColumnDefinition;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.ddl.LikeTable;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.parser.time.PartitionClause;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Inheritance;
@@ -146,7 +148,7 @@ public final class CreateTablePlanner {
                 .context()
                 .find(List.of(name.name()), each -> SchemaMember.relation(scope.catalog(), each))
             != null;
-    String queryText = CanonicalText.of(hides ? scope.definitions().qualified(query) : query);
+    SqlNode rows = hides ? scope.definitions().qualified(query) : CopyingShuttle.copy(query);
     List<ResultColumn> results = scope.queries().columns(query);
     List<SqlIdentifier> names = statement.queryColumns();
     if (names.size() > results.size()) {
@@ -173,7 +175,7 @@ public final class CreateTablePlanner {
     if (!statement.clauses().withData()) {
       return DdlScope.changed(statement.title(), changes);
     }
-    String insert = "INSERT INTO " + ObjectText.name(name) + ' ' + queryText;
+    Substatement insert = StatementTree.of(Trees.insert(name, List.of(), rows));
     return new Command.CreateTableAs(changes, insert, scope.queries().parameters());
   }
 }

@@ -2,17 +2,16 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.IndexColumn;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.StatementTree;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -144,7 +143,7 @@ public final class IndexPlanner {
       return new Command.ChangeCatalog(statement.title(), changes, notice);
     }
     new GenerationPlanner(scope).check(statement, draft.definition());
-    return Command.ChangeAndFill.online(changes, List.of(filling(table, added)));
+    return new Command.ChangeAndFill(changes, List.of(filling(table, added)));
   }
 
   /** The index of a partition is a partial one of its table. */
@@ -179,7 +178,7 @@ public final class IndexPlanner {
             clauses.columns(),
             clauses.include(),
             clauses.options(),
-            StoredSql.expression(partition.condition()),
+            new PartitionConditions(partition.table()).syntax(partition.id()),
             clauses.nullsNotDistinct()));
   }
 
@@ -222,10 +221,11 @@ public final class IndexPlanner {
   }
 
   /** Computes columns for the rows that exist, and checks the unique keys over them. */
-  private static String filling(TableDefinition table, List<String> columns) {
-    return columns.stream()
-        .map(column -> Identifiers.text(column) + " = DEFAULT")
-        .collect(Collectors.joining(", ", "UPDATE " + ObjectText.name(table.name()) + " SET ", ""));
+  private static Command.Fill filling(TableDefinition table, List<String> columns) {
+    return StatementTree.fill(
+        table.name(),
+        columns.stream().collect(Collectors.toMap(column -> column, _ -> Trees.defaultValue())),
+        _ -> List.of());
   }
 
   /** The name of an index: the text's, or {@code table_column_idx} made unique. */

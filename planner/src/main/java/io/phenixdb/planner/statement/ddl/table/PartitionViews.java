@@ -2,8 +2,8 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -13,6 +13,9 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** The views that stand for the partitions of a table. Stateless. */
 public final class PartitionViews {
@@ -21,15 +24,16 @@ public final class PartitionViews {
   /** The view of a partition: it has the columns that the table has at any time. */
   public static ViewDefinition of(
       TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
-    String query =
-        "SELECT * FROM %s WHERE %s"
-            .formatted(
-                ObjectText.name(table.name()),
-                new PartitionConditions(table).within(partition.viewId()));
+    SqlNode query =
+        Selects.of(
+            SqlParserPos.ZERO,
+            SqlNodeList.of(Trees.star()),
+            Trees.name(table.name()),
+            new PartitionConditions(table).syntax(partition.viewId()));
     return new ViewDefinition(
         partition.viewId(),
         name,
-        CanonicalText.of(StoredSql.query(query)),
+        CanonicalText.of(query),
         List.of(),
         false,
         ViewDefinition.CheckOption.LOCAL,

@@ -2,6 +2,8 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +81,10 @@ public record PartitionedRelation(TableDefinition table, @Nullable ViewDefinitio
   }
 
   /** What is true for its rows alone. */
-  public String condition() {
-    return view == null ? "TRUE" : new PartitionConditions(table).within(view.id());
+  public SqlNode condition(Catalog catalog) {
+    return view == null
+        ? Trees.truth(true)
+        : new PartitionConditions(table).rowsOf(view.id(), catalog);
   }
 
   /** The table after this has got other partitions. */
