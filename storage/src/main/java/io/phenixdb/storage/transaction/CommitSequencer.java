@@ -159,12 +159,9 @@ public final class CommitSequencer {
     if (writes.hasCatalogChanges()) {
       transaction.definitions().catchUp(wait);
     }
-    // The keys of many rows would double hash tables that could have been moved into files.
     for (TableWriteSet own : writes.tables()) {
-      TableStore store =
-          own.standingCount() < EffectsBuilder.MIN_ALIGNED_ROWS ? null : state.table(own.tableId());
-      if (store != null) {
-        state.hotBudget().makeRoom(store.keys().growthBytes(own.standingCount()));
+      if (own.standingCount() >= EffectsBuilder.MIN_ALIGNED_ROWS) {
+        validator.prepareLarge(transaction, own);
       }
     }
   }

@@ -49,6 +49,18 @@ final class CommitValidator {
     this.drain = drain;
   }
 
+  /** Prepares the commit of many rows. Called without the sequencer's lock. */
+  void prepareLarge(EngineTransaction transaction, TableWriteSet own) {
+    if (state.table(own.tableId()) instanceof TableStore store
+        && transaction.catalog().table(own.tableId()) instanceof TableDefinition table) {
+      // The keys would double hash tables that could have been moved into files.
+      state.hotBudget().makeRoom(store.keys().growthBytes(own.standingCount()));
+      if (own.hasNewKeys() && store.lastCommitTimestamp() > transaction.firstSnapshot()) {
+        own.setKeyCheck(BulkKeyCheck.run(transaction, store, own, table));
+      }
+    }
+  }
+
   /** This engine as a party to the commit of a transaction. */
   CommitParty party(EngineTransaction transaction) {
     return new Party(transaction);
@@ -201,7 +213,7 @@ final class CommitValidator {
       }
       if (contended(own.tableId(), transaction)) {
         checkEnded(own, table);
-        if (own.hasNewKeys()) {
+        if (own.hasNewKeys() && !hasCheckedKeys(own)) {
           table.keys().forEach(key -> checkKey(own, table, key, party(transaction)));
         }
         if (PeriodKeys.areOn(table)) {
@@ -219,6 +231,16 @@ final class CommitValidator {
         new ReferenceValidation(state, transaction, all).check(own, table);
       }
     }
+  }
+
+  private boolean hasCheckedKeys(TableWriteSet own) {
+    if (!(own.keyCheck() instanceof BulkKeyCheck check)) {
+      return false;
+    }
+    if (inFlight.concern(own.tableId())) {
+      drain.run();
+    }
+    return !check.mayBeOutdated();
   }
 
   /** The constraints that rows on other shards can violate. */

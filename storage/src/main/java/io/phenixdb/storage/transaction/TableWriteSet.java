@@ -69,6 +69,7 @@ final class TableWriteSet {
   private int standingCount;
   private boolean newKeys;
   private boolean removedKeys;
+  private @Nullable BulkKeyCheck keyCheck;
 
   /** Chunks before this one are in files. */
   private int storedChunks;
@@ -212,6 +213,15 @@ final class TableWriteSet {
   /** Whether the own rows have unique keys that the rows which they replace had not. */
   boolean hasNewKeys() {
     return newKeys;
+  }
+
+  /** Null unless the commit has validated the keys in advance. */
+  @Nullable BulkKeyCheck keyCheck() {
+    return keyCheck;
+  }
+
+  void setKeyCheck(@Nullable BulkKeyCheck check) {
+    keyCheck = check;
   }
 
   /** Rows were deleted, or replaced by versions with other unique keys. */

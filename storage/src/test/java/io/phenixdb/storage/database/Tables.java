@@ -32,7 +32,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Defines tables and moves rows in and out of them as lists of values, for tests. */
-final class Tables {
+public final class Tables {
   private Tables() {}
 
   /** A column; "!" behind the name makes it NOT NULL. */
@@ -42,11 +42,11 @@ final class Tables {
     return new ColumnDefinition(id, plain, type, nullable, null, IdentityKind.NONE, 0, null);
   }
 
-  static Builder table(long id, String name) {
+  public static Builder table(long id, String name) {
     return new Builder(id, name);
   }
 
-  static final class Builder {
+  public static final class Builder {
     private final long id;
     private final String name;
     private String schema = "main";
@@ -66,12 +66,12 @@ final class Tables {
       return this;
     }
 
-    Builder with(String column, DataType type) {
+    public Builder with(String column, DataType type) {
       columns.add(Tables.column(columns.size() + 1, column, type));
       return this;
     }
 
-    Builder key(Integer... ordinals) {
+    public Builder key(Integer... ordinals) {
       primaryKey = new KeyDefinition(name + "_pk", List.of(ordinals));
       return this;
     }
@@ -101,7 +101,7 @@ final class Tables {
       return this;
     }
 
-    TableDefinition define() {
+    public TableDefinition define() {
       return new TableDefinition(
           id,
           new QualifiedName(schema, name),
@@ -129,11 +129,11 @@ final class Tables {
         Map.of());
   }
 
-  static Transaction begin(StorageEngine engine) {
+  public static Transaction begin(StorageEngine engine) {
     return engine.begin(IsolationLevel.SNAPSHOT, false);
   }
 
-  static void create(StorageEngine engine, TableDefinition... tables) {
+  public static void create(StorageEngine engine, TableDefinition... tables) {
     try (Transaction transaction = begin(engine)) {
       for (TableDefinition table : tables) {
         transaction.change(new CatalogChange.CreateTable(table));
@@ -174,7 +174,7 @@ final class Tables {
     }
   }
 
-  static Object[] row(@Nullable Object... values) {
+  public static Object[] row(@Nullable Object... values) {
     return values;
   }
 
@@ -239,14 +239,14 @@ final class Tables {
     return Objects.requireNonNull(engine.catalog().table(table.id()));
   }
 
-  static void insert(StorageEngine engine, TableDefinition table, Object[]... rows) {
+  public static void insert(StorageEngine engine, TableDefinition table, Object[]... rows) {
     try (Transaction transaction = begin(engine)) {
       insert(transaction, table, rows);
       transaction.commit();
     }
   }
 
-  static long[] insert(Transaction transaction, TableDefinition table, Object[]... rows) {
+  public static long[] insert(Transaction transaction, TableDefinition table, Object[]... rows) {
     int position = transaction.position();
     long[] ids = transaction.insert(table, rows(table, rows));
     transaction.completeStatement(position);
