@@ -55,6 +55,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.runtime.schedule.Turns;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -150,7 +151,14 @@ public final class CalcitePlanner implements StatementPlanner {
 
   /** A plan and the magnitudes of the tables that it was chosen by. */
   private record Cached(
-      PlannedStatement statement, Map<Long, Integer> magnitudes, CatalogReads reads) {}
+      PlannedStatement statement,
+      Map<Long, Integer> magnitudes,
+      CatalogReads reads,
+      Turns renewal) {
+    boolean holdsIn(PlanningContext context) {
+      return reads.holdIn(context.catalog()) && stillFits(magnitudes, context);
+    }
+  }
 
   /** The number of parameters in a statement, which need not have a plan. */
   public static int parameterCount(String sql) {
@@ -179,23 +187,34 @@ public final class CalcitePlanner implements StatementPlanner {
             && context.catalog().isCommitted()
             && sql.length() <= CACHED_TEXT_CHARACTERS;
     Key key = new Key(List.of(sql, casts), context);
-    if (cacheable) {
-      Cached cached = cache.getIfPresent(key);
-      if (cached != null
-          && cached.reads().holdIn(context.catalog())
-          && stillFits(cached.magnitudes(), context)) {
-        return cached.statement();
-      }
+    Cached cached = cacheable ? cache.getIfPresent(key) : null;
+    if (cached == null) {
+      return planAndKeep(sql, context, casts, cacheable ? key : null);
     }
+    if (cached.holdsIn(context)) {
+      return cached.statement();
+    }
+    // After a schema change, all sessions would make the same plan at once.
+    return cached
+        .renewal()
+        .inTurn(() ->
+            cache.getIfPresent(key) instanceof Cached renewed && renewed.holdsIn(context)
+                ? renewed.statement()
+                : planAndKeep(sql, context, casts, key));
+  }
+
+  private PlannedStatement planAndKeep(
+      String sql, PlanningContext context, ParameterCasts casts, @Nullable Key key) {
     var computed =
         context.recording(recorded -> planAnew(sql, recorded, casts, new SampleValues(List.of())));
     PlannedStatement planned = computed.value();
     PhysicalPlan plan = physicalPlan(planned);
-    if (cacheable
+    if (key != null
         && plan != null
         && !FileReads.in(plan)
         && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
-      cache.put(key, new Cached(planned, magnitudes(planned, context), computed.reads()));
+      cache.put(
+          key, new Cached(planned, magnitudes(planned, context), computed.reads(), new Turns()));
     }
     return planned;
   }

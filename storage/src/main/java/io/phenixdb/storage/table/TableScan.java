@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.read.PartitionedScan;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.heat.ScanFilters;
 import io.phenixdb.storage.table.segment.RowRange;
 import io.phenixdb.storage.table.segment.Segment;
@@ -268,6 +269,7 @@ public final class TableScan implements BatchCursor {
         statistics.add(unit.block().tier(), 0, 0, 0, 1);
         continue;
       }
+      BulkWork.pace();
       if (counted) {
         unit.countScan();
       }

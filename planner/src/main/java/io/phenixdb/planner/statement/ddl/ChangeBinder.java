@@ -188,7 +188,10 @@ public final class ChangeBinder {
     Set<StoredText> texts = new HashSet<>();
     for (long id : ids) {
       texts.addAll(definitions.dependents(Reference.to(id)));
-      texts.addAll(StoredTexts.of(before, id));
+      // A default names no column.
+      StoredTexts.of(before, id).stream()
+          .filter(text -> text.kind() != Kind.DEFAULT || !difference.retyped().isEmpty())
+          .forEach(texts::add);
     }
     return texts;
   }
