@@ -66,7 +66,7 @@ public final class Commands implements CommandRunner {
       case Command.CreateTableAs ignored -> Placement.WRITING;
       case Command.Stages ignored -> Placement.WRITING;
       case Command.CreateDatabase _, Command.DropDatabase _ -> Placement.OUTSIDE;
-      case Command.InSteps ignored -> Placement.WRITING;
+      case Command.InSteps _, Command.CopyRows _ -> Placement.WRITING;
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
       case Command.SetFinalBefore ignored -> Placement.WRITING;
@@ -120,6 +120,7 @@ public final class Commands implements CommandRunner {
     return switch (command) {
       case Command.ChangeCatalog _, Command.ChangeAndFill _, Command.Stages _ ->
           definitions.define(command, context, stage -> run(stage, parameters, context));
+      case Command.CopyRows copy -> definitions.copyRows(copy, context);
       case Command.CreateTableAs create -> definitions.createTableAs(create, parameters, context);
       case Command.InSteps all -> {
         List<String> warnings = new ArrayList<>();

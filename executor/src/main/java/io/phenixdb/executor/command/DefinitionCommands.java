@@ -196,6 +196,12 @@ final class DefinitionCommands {
     return texts;
   }
 
+  Outcome copyRows(Command.CopyRows copy, CommandContext context) {
+    new CopyRowsCommand(runner, context, copy)
+        .run((Command.ChangeAndFill) bound(copy.definition(), context));
+    return Outcome.DONE;
+  }
+
   Outcome createTableAs(
       Command.CreateTableAs create, @Nullable Object[] parameters, CommandContext context) {
     Definition definition = new Definition(context);

@@ -249,7 +249,7 @@ record PreparedPlan(
       case Command.CreateTableAs ignored -> StatementKind.DEFINITION;
       case Command.Stages ignored -> StatementKind.DEFINITION;
       case Command.CreateDatabase _, Command.DropDatabase _ -> StatementKind.DEFINITION;
-      case Command.InSteps ignored -> StatementKind.DEFINITION;
+      case Command.InSteps _, Command.CopyRows _ -> StatementKind.DEFINITION;
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
       case Command.SetFinalBefore ignored -> StatementKind.DEFINITION;

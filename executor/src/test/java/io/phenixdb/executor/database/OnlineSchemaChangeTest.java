@@ -253,6 +253,14 @@ class OnlineSchemaChangeTest {
   }
 
   @Test
+  void historyIsAddedWithoutWritingARow() {
+    String versions = "SELECT sum(\"$row_id\") FROM t";
+    Object before = value(session, versions);
+    run("ALTER TABLE t ADD SYSTEM VERSIONING");
+    assertEquals(before, value(session, versions));
+  }
+
+  @Test
   void aVolatileDefaultIsEvaluatedOnceForEachRowVersion() {
     var _ = held.at(0, () -> held.write(WRITES));
     run("ALTER TABLE t ADD k serial");

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 
 /**
  * The catalog changes of one statement, with their work on existing rows. That work runs while
@@ -38,6 +39,15 @@ public interface SchemaChange {
     void run(BiConsumer<long[], Batch> results);
   }
 
+  /** Keeps a copy of some rows equal to them. */
+  interface RowCopy {
+    /** The number of rows in the transaction's snapshot that it has not copied. */
+    long findNewRows();
+
+    /** Copies those, and removes the copies of rows that have ended. It reports each batch. */
+    void update(LongConsumer copied);
+  }
+
   /** Changes the transaction's catalog. */
   void add(CatalogChange change);
 
@@ -55,6 +65,18 @@ public interface SchemaChange {
    */
   default void forEachRow(TableDefinition table, List<ColumnDefinition> filled, RowPass pass) {
     throw new UnsupportedOperationException("rows of " + table.name());
+  }
+
+  /**
+   * Copies rows beside the writers of their table. Afterwards that table is locked, and the
+   * transaction has a snapshot with all its rows.
+   *
+   * @param define adds the changes that the copies need; their locks are taken at the end too
+   * @return false, with nothing done, if the table is small or the transaction must keep its
+   *     snapshot
+   */
+  default boolean copyOnline(TableDefinition source, Runnable define, RowCopy copy) {
+    return false;
   }
 
   /** Ends one action of a statement. The next ones share its lock where they can. */

@@ -21,6 +21,9 @@ final class ChangeLocks {
   private final Map<Long, TableUse> tables = new TreeMap<>();
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
 
+  /** Whether the statement will take a new snapshot once it has the locks. */
+  private boolean advances;
+
   /** Locks for the parts of a change, of which the first belongs to {@code transaction}. */
   ChangeLocks(ChangeScope scope, LockingTransaction transaction, List<ChangePart> parts) {
     this.scope = scope;
@@ -38,9 +41,16 @@ final class ChangeLocks {
                 claim,
                 strength,
                 (known, added) -> known == LockStrength.EXCLUSIVE ? known : added));
-    if (change.tables().values().stream().anyMatch(TableUse::readsRows)) {
+    if (!advances && change.tables().values().stream().anyMatch(TableUse::readsRows)) {
       take();
     }
+  }
+
+  /** For the table of {@link OnlineChange#copyOnline}. */
+  void addSource(long tableId) {
+    advances = true;
+    tables.merge(tableId, new TableUse(LockMode.ACCESS_EXCLUSIVE, true), TableUse::and);
+    objects.put(Claim.ofObject(tableId), LockStrength.EXCLUSIVE);
   }
 
   void addWritersOf(long tableId) {
@@ -84,6 +94,7 @@ final class ChangeLocks {
       parts.forEach(part -> part.lockTables(tables));
     }
     tables.clear();
+    advances = false;
     takeObjects();
     return true;
   }

@@ -14,6 +14,16 @@ public interface ChangeScope {
   /** Runs some work at the newest snapshot, and returns to the transaction's own. */
   void readNewest(Runnable work);
 
+  /** Whether the running statement may continue at a newer snapshot. */
+  default boolean canAdvance() {
+    return transaction().isolation().hasStatementSnapshots();
+  }
+
+  /** Moves it to the newest one. */
+  default void advance() {
+    transaction().startStatement();
+  }
+
   /** Runs the adoption of a catalog change by all shards, and writes the rows that it calls for. */
   default void adopt(Runnable adoption) {
     adoption.run();

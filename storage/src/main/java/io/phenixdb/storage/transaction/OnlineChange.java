@@ -119,6 +119,35 @@ final class OnlineChange implements SchemaChange {
     }
   }
 
+  @Override
+  public boolean copyOnline(TableDefinition source, Runnable define, RowCopy copy) {
+    if (!scope.canAdvance() || backlog(Set.of(source.id())) <= FEW_ROWS) {
+      return false;
+    }
+    locks.addSource(source.id());
+    locks.reserve();
+    define.run();
+    locks.reserve();
+    long least = Long.MAX_VALUE;
+    for (long rows = copy.findNewRows();
+        rows > FEW_ROWS && rows < least;
+        rows = copy.findNewRows()) {
+      boolean paced = rows > LATE_ROWS && rows < least / 2;
+      least = rows;
+      progress.expect(rows);
+      BulkWork.run(pacer(), () -> paced, () -> copy.update(progress::read));
+      scope.advance();
+    }
+    var _ =
+        locks.takeUnless(() -> {
+          scope.advance();
+          return false;
+        });
+    progress.expect(copy.findNewRows());
+    copy.update(progress::read);
+    return true;
+  }
+
   /** A later action may write the transaction's own rows again, without the columns of this one. */
   @Override
   public void endAction() {

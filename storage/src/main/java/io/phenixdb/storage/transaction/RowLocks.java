@@ -80,6 +80,11 @@ final class RowLocks {
     if (request.excludesSharers && mayHaveSharers(table)) {
       return false;
     }
+    // The writers of child rows lock keys without the table.
+    if (locks.holdsExclusively(table.id())
+        && transaction.writeSet().base().childrenOf(table.id()).isEmpty()) {
+      return true;
+    }
     long[] committed = Arrays.stream(rowIds, 0, count).filter(rowId -> rowId > 0).toArray();
     locks.takeRows(table.id(), committed);
     if (!request.excludesSharers) {

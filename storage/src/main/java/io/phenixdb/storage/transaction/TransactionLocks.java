@@ -218,6 +218,11 @@ final class TransactionLocks {
     return table.holds(translated(claim), holder());
   }
 
+  /** Whether nobody else can write or lock rows of a table. */
+  boolean holdsExclusively(long tableId) {
+    return table.holds(Claim.ofTable(tableId), holder(), LockMode.ACCESS_EXCLUSIVE);
+  }
+
   void markExplicit(Claim claim) {
     holder().markExplicit(translated(claim));
   }

@@ -24,4 +24,16 @@ record UnshardedChange(EngineTransaction transaction) implements ChangeScope {
       transaction.snapshot().endVisit();
     }
   }
+
+  @Override
+  public boolean canAdvance() {
+    return transaction.actsOnLatestRows();
+  }
+
+  @Override
+  public void advance() {
+    long first = transaction.firstSnapshot(); // The commit validates all writes from there on.
+    transaction.snapshot().renew();
+    transaction.snapshot().setFirst(first);
+  }
 }

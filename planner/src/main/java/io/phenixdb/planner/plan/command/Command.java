@@ -144,6 +144,15 @@ public sealed interface Command extends PlannedStatement {
       List<TableDefinition> tables, List<RestartSequence> restarts, List<SomeRows> partitions)
       implements Command {}
 
+  /**
+   * Copies rows into a table with the same columns, in place of the fills of a definition.
+   *
+   * @param strays queries for rows that violate a partition's bound once writers are locked out
+   */
+  record CopyRows(
+      ChangeAndFill definition, SomeRows rows, QualifiedName target, List<Substatement> strays)
+      implements Command {}
+
   /** Rows of a table: {@code rowIds} is a query for their ids. */
   record SomeRows(TableDefinition table, Substatement rowIds) {}
 

@@ -70,6 +70,7 @@ public final class StatementTag {
     return switch (command) {
       case Command.ChangeCatalog change -> change.tag();
       case Command.InSteps all -> all.tag();
+      case Command.CopyRows _ -> "ALTER TABLE";
       case Command.CreateDatabase ignored -> "CREATE DATABASE";
       case Command.DropDatabase ignored -> "DROP DATABASE";
       case Command.Stages all -> all.tag();

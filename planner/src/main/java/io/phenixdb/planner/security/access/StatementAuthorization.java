@@ -75,6 +75,10 @@ public final class StatementAuthorization {
                   stage -> now -> (Command) authorize(stage.apply(now), now, authorized))
               .toList());
     }
+    if (statement instanceof Command.CopyRows(var definition, var rows, var target, var strays)) {
+      return new Command.CopyRows(
+          (Command.ChangeAndFill) authorize(definition, context, authorized), rows, target, strays);
+    }
     if (statement instanceof Command.InSteps all) {
       return new Command.InSteps(
           all.tag(),
@@ -159,7 +163,7 @@ public final class StatementAuthorization {
         truncate.tables().forEach(table -> check.require(Privilege.TRUNCATE, table));
         truncate.partitions().forEach(rows -> check.require(Privilege.TRUNCATE, rows.table()));
       }
-      case Command.InSteps ignored -> {} // each is authorized when it is made
+      case Command.InSteps _, Command.CopyRows _ -> {} // their parts are authorized
       case Command.RestartSequence restart -> sequence(restart.sequence(), Set.of());
       case Command.CopyFrom copy -> {
         if (copy.file() != null) { // else the INSERT is checked when it is planned
@@ -462,6 +466,8 @@ public final class StatementAuthorization {
       case Command.ChangeCatalog change ->
           new Command.ChangeCatalog(
               change.tag(), owned(change.changes()), change.notice(), change.restarts());
+      case Command.ChangeAndFill(var changes, var fills, var after, var constants) ->
+          new Command.ChangeAndFill(owned(changes), fills, after, constants);
       case Command.CreateTableAs create ->
           new Command.CreateTableAs(owned(create.changes()), create.insert(), create.parameters());
       default -> statement;

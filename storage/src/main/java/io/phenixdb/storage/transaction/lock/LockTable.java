@@ -435,7 +435,7 @@ public final class LockTable {
   }
 
   /** Whether a request would give a transaction nothing new. */
-  boolean holds(Claim claim, LockHolder holder, LockMode mode) {
+  public boolean holds(Claim claim, LockHolder holder, LockMode mode) {
     return entries.holds(claim, holder, mode);
   }
 

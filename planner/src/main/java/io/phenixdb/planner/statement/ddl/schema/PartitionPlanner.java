@@ -8,7 +8,9 @@ import io.phenixdb.parser.ddl.alter.SetColumnNotNull;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.alter.AlterTablePlanner;
@@ -26,7 +28,6 @@ import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,7 @@ public final class PartitionPlanner {
     List<Integer> order = parent.view() == null ? List.of() : parent.path().getLast().columnOrder();
     return bounds.then(
         statement.title(),
-        this::inDefault,
+        computed -> inDefault(condition(computed)),
         "the default partition has rows within the bound",
         computed -> {
           Partition partition = computed.with(own).withColumnOrder(order);
@@ -147,14 +148,14 @@ public final class PartitionPlanner {
   }
 
   /** A query for the rows that a new partition would take from the default one, if there is one. */
-  private List<SelectBuilder> inDefault(Partition partition) {
+  private List<SelectBuilder> inDefault(SqlNode condition) {
     return level.partitions().stream().anyMatch(Partition::isDefault)
-        ? List.of(rows(table.name(), condition(partition)))
+        ? List.of(rows(table.name(), condition))
         : List.of();
   }
 
   private static SelectBuilder rows(QualifiedName of, SqlNode condition) {
-    return select(Trees.number(1)).from(Trees.name(of)).where(condition);
+    return select(Trees.name(HiddenColumns.ROW_ID)).from(Trees.name(of)).where(condition);
   }
 
   private TableDefinition with(Partition partition) {
@@ -184,11 +185,7 @@ public final class PartitionPlanner {
             .toList();
     return bounds.then(
         statement.title(),
-        computed -> {
-          SqlNode outside = Trees.apply(SqlStdOperatorTable.IS_NOT_TRUE, condition(computed));
-          return Stream.concat(Stream.of(rows(other.name(), outside)), inDefault(computed).stream())
-              .toList();
-        },
+        computed -> strays(other, computed, Trees.truth(true)),
         "its rows are not all within the bound, or the default partition has such",
         computed -> {
           Partition partition = attached.as(computed);
@@ -204,25 +201,27 @@ public final class PartitionPlanner {
                             ? partition.viewId()
                             : trigger.relationId())));
           }
+          SqlNode committed = Trees.greater(Trees.name(HiddenColumns.ROW_ID), Trees.number(0));
+          List<CatalogChange> altered = List.of(new CatalogChange.AlterTable(with(partition)));
+          Substatement all = StatementTree.of(rows(other.name(), Trees.truth(true)).build());
           return List.of(
-              new Command.LockTables(List.of(other), LockMode.ACCESS_EXCLUSIVE, false, false),
-              new Command.ChangeAndFill(
-                  List.of(new CatalogChange.AlterTable(with(partition))),
-                  List.of(copying(other.name(), table.name(), null)),
-                  dropped,
-                  Map.of()),
+              new Command.CopyRows(
+                  new Command.ChangeAndFill(altered, List.of(), dropped, Map.of()),
+                  new Command.SomeRows(other, all),
+                  table.name(),
+                  strays(other, computed, committed).stream()
+                      .map(query -> StatementTree.of(query.build()))
+                      .toList()),
               new Command.ChangeCatalog(statement.title(), views, attached.notice()));
         });
   }
 
-  private Command.Fill copying(QualifiedName from, QualifiedName to, @Nullable SqlNode condition) {
-    List<String> columns =
-        table.visibleColumns().stream()
-            .filter(column -> !column.isGenerated())
-            .map(column -> column.name())
-            .toList();
-    SelectBuilder rows = select(Trees.names(columns)).from(Trees.name(from)).where(condition);
-    return new Command.Fill(new StatementTree(_ -> Trees.insert(to, columns, rows.build())), null);
+  /** Queries for a table's rows outside a bound, and for some default rows within it. */
+  private List<SelectBuilder> strays(TableDefinition other, Partition bound, SqlNode some) {
+    SqlNode outside = Trees.apply(SqlStdOperatorTable.IS_NOT_TRUE, condition(bound));
+    List<SelectBuilder> queries = new ArrayList<>(inDefault(Trees.and(condition(bound), some)));
+    queries.add(rows(other.name(), outside));
+    return queries;
   }
 
   /** The rows move into a table that takes the place of the view. */
@@ -238,18 +237,12 @@ public final class PartitionPlanner {
     DetachedTable detached = new DetachedTable(scope, partition);
     DropSet indexes = new DropSet(scope, false);
     indexes.addIndexes(partition);
+    Command.SomeRows rows = Partitions.rows(statement, table, partition.id(), scope);
+    Command.ChangeAndFill creation = new Command.ChangeAndFill(detached.creation(), List.of());
     List<Command> steps =
         List.of(
-            new Command.LockTables(List.of(table), LockMode.ACCESS_EXCLUSIVE, false, false),
-            DdlScope.changed(statement.title(), detached.creation()),
-            new Command.ChangeAndFill(
-                List.of(),
-                List.of(
-                    copying(table.name(), partition.name(), partition.condition(scope.catalog())))),
-            new Command.Truncate(
-                List.of(),
-                List.of(),
-                List.of(Partitions.rows(statement, table, partition.id(), scope))),
+            new Command.CopyRows(creation, rows, partition.name(), List.of()),
+            new Command.Truncate(List.of(), List.of(), List.of(rows)),
             DdlScope.changed(statement.title(), indexes.changes(statement)));
     return scope.inStages(
         statement.title(),
