@@ -68,7 +68,7 @@ class OnlinePartitionTest {
           "CREATE TABLE # (s text, size int GENERATED ALWAYS AS (length(s)) STORED, kind int, id int); INSERT INTO # (id, kind, s) SELECT i, 1, 'Row' || i FROM generate_series(1, 6000) g(i)"
               .replace("#", table));
     }
-    run("CHECKPOINT");
+    held.write("CHECKPOINT");
   }
 
   private void changeBesideWrites(String change, int round) {
