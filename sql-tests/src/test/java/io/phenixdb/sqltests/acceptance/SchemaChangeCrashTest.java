@@ -25,6 +25,11 @@ class SchemaChangeCrashTest {
   private static final String DROP_INDEX = "DROP INDEX i";
   private static final String DROP_CONSTRAINT = "ALTER TABLE t DROP CONSTRAINT c";
 
+  private static final String DROP_VIEW = "DROP MATERIALIZED VIEW m";
+  private static final String ATTACH =
+      "ALTER TABLE whole ATTACH PARTITION t FOR VALUES FROM (0) TO (MAXVALUE)";
+  private static final String DETACH = "ALTER TABLE whole DETACH PARTITION t";
+
   /** A change, its reverse, and a condition that all rows meet in between. */
   private record Change(String sql, String undo, String condition) {}
 
@@ -54,7 +59,20 @@ class SchemaChangeCrashTest {
           new Change(
               "ALTER TABLE t ALTER n TYPE numeric(12, 2)",
               "ALTER TABLE t ALTER n TYPE int",
-              "n > 0"));
+              "n > 0"),
+          new Change(
+              "CREATE PROPERTY GRAPH g VERTEX TABLES (t) EDGE TABLES (t AS e SOURCE KEY (id) REFERENCES t (id) DESTINATION KEY (p) REFERENCES t (id))",
+              "DROP PROPERTY GRAPH g",
+              "id IN (SELECT id FROM GRAPH_TABLE (g MATCH (a)-[]->(b) COLUMNS (a.id AS id)))"),
+          new Change(
+              "CREATE MATERIALIZED VIEW m AS SELECT id FROM t",
+              DROP_VIEW,
+              "id IN (SELECT id FROM m)"),
+          new Change(
+              "CREATE MATERIALIZED VIEW m REFRESH CONTINUOUS AS SELECT TIME_BUCKET(INTERVAL '1' DAY, at) AS bucket, sum(n) AS n FROM t GROUP BY 1",
+              DROP_VIEW,
+              "(SELECT sum(n) FROM m) = (SELECT sum(n) FROM t)"),
+          new Change(ATTACH, DETACH, "id IN (SELECT id FROM whole)"));
 
   private final long seed = Long.getLong("phenix.test.seed", new Random().nextLong());
   private final Random random = new Random(seed);
@@ -70,14 +88,18 @@ class SchemaChangeCrashTest {
     System.out.println("SchemaChangeCrashTest seed " + seed);
     server = ServerProcess.start(folder);
     try {
-      run("CREATE TABLE t (id int PRIMARY KEY, n int, p int, s text, v vector(2))");
       run(
-          "INSERT INTO t SELECT i, 1, 1 + i / 2, 'Row' || i, CASE WHEN i % 20 = 0 THEN CAST('[1,' || i || ']' AS vector(2)) END FROM generate_series(1, "
+          "CREATE TABLE t (id int PRIMARY KEY, n int, p int, s text, v vector(2), at timestamp NOT NULL DEFAULT now())");
+      run("CREATE TABLE whole (LIKE t INCLUDING ALL) PARTITION BY RANGE (id)");
+      run(
+          "INSERT INTO t (id, n, p, s, v) SELECT i, 1, 1 + i / 2, 'Row' || i, CASE WHEN i % 20 = 0 THEN CAST('[1,' || i || ']' AS vector(2)) END FROM generate_series(1, "
               + ROWS
               + ") g(i)");
       for (Change change : CHANGES) {
         killDuring(change);
       }
+      run(ATTACH);
+      killDuring(new Change(DETACH, ATTACH, "NOT EXISTS (SELECT 1 FROM whole)"));
     } finally {
       server.kill();
     }
@@ -153,7 +175,9 @@ class SchemaChangeCrashTest {
   private List<String> schema() throws SQLException {
     return Stream.concat(
             rows("SHOW CREATE TABLE t").stream(),
-            rows("SELECT indexdef FROM pg_indexes ORDER BY 1").stream())
+            rows(
+                "SELECT indexdef FROM pg_indexes UNION ALL SELECT matviewname FROM pg_matviews UNION ALL SELECT property_graph_name FROM information_schema.property_graphs ORDER BY 1")
+                .stream())
         .toList();
   }
 
