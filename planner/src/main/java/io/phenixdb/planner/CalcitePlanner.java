@@ -46,6 +46,7 @@ import io.phenixdb.planner.statement.dml.ModificationPlanner;
 import io.phenixdb.planner.statement.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.statement.query.GraphSupport;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.storage.catalog.Catalog;
@@ -63,11 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -392,17 +389,8 @@ public final class CalcitePlanner implements StatementPlanner {
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);
     StatementScope scope =
         new StatementScope(defines ? context.withoutForeignSources() : context, graphs, constants);
-    tables.forEach((name, row) -> {
-      SqlIdentifier table = new SqlIdentifier(name, SqlParserPos.ZERO);
-      SqlWithItem item =
-          new SqlWithItem(
-              SqlParserPos.ZERO,
-              table,
-              null,
-              table,
-              SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
-      scope.addNamed(scope.reading(item, name, row.columns()));
-    });
+    tables.forEach(
+        (name, row) -> scope.addNamed(scope.reading(Trees.withItem(name), name, row.columns())));
     PlannedStatement planned = ModificationPlanner.plan(statement, scope);
     if (planned == null) {
       planned = commands.plan(statement, scope.context(), scope);

@@ -4,10 +4,8 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.optimizer.adapter.file.FileColumnsRule;
 import io.phenixdb.planner.optimizer.adapter.file.FileRewriter;
-import io.phenixdb.planner.optimizer.adapter.file.FileRule;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
 import io.phenixdb.planner.rewrite.changes.ChangesRewriter;
-import io.phenixdb.planner.rewrite.changes.ChangesRule;
 import io.phenixdb.planner.rewrite.graph.GraphTableRewriter;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.statement.query.GraphSupport;
@@ -20,8 +18,7 @@ import org.apache.calcite.sql.SqlNode;
 /** Wires the graph packages, changes and files into planning. */
 final class PropertyGraphSupport implements GraphSupport {
   private static final List<RelOptRule> TABLE_FUNCTION_RULES =
-      Stream.concat(Stream.of(new ChangesRule(), new FileRule()), FileColumnsRule.all().stream())
-          .toList();
+      Stream.concat(Stream.of(ChangesRewriter.rule()), FileColumnsRule.all().stream()).toList();
 
   private final FileTables files;
 

@@ -94,7 +94,7 @@ class ArchitectureTest {
       }
     }
     assertEquals(
-        "AggregateCandidate ContinuousAggregatePlanner FunctionPlanner GenerationPlanner GraphSyntax IndexedColumns InheritedAlteration ViewOptions",
+        "AggregateCandidate FunctionPlanner GraphSyntax IndexedColumns InheritedAlteration",
         String.join(" ", others));
   }
 }

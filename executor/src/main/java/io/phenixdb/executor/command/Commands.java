@@ -24,7 +24,6 @@ public final class Commands implements CommandRunner {
   private final SettingCommands settings = new SettingCommands();
   private final MaintenanceCommands maintenance;
   private final BackupCommands backups = new BackupCommands();
-  private final AdministrativeCalls calls;
   private final TokenCommands tokens;
   private final Explanations explanations;
   private final FileImport imports;
@@ -38,7 +37,6 @@ public final class Commands implements CommandRunner {
     this.definitions = new DefinitionCommands(runner, mirrors);
     this.maintenance = new MaintenanceCommands(runner, statistics, mirrors);
     this.tokens = new TokenCommands(runner);
-    this.calls = new AdministrativeCalls(runner);
     this.explanations = new Explanations(runner);
     this.imports = new FileImport(runner);
     this.exports = new FileExport(runner);
@@ -51,7 +49,6 @@ public final class Commands implements CommandRunner {
       case Command.ShowOption show -> SettingCommands.columns(show);
       case Command.CheckDatabase ignored -> MaintenanceCommands.CHECK_COLUMNS;
       case Command.AnalyzeCompression ignored -> CompressionRows.COLUMNS;
-      case Command.Call call -> AdministrativeCalls.columns(call);
       case Command.CreateToken ignored -> TokenCommands.COLUMNS;
       case Command.RunProcedure call -> call.columns();
       default -> List.of();
@@ -76,7 +73,6 @@ public final class Commands implements CommandRunner {
       case Command.CopyFrom ignored -> Placement.WRITING;
       case Command.CopyTo ignored -> Placement.READING;
       case Command.SetTier ignored -> Placement.READING;
-      case Command.Call ignored -> Placement.READING;
       case Command.RunProcedure ignored -> Placement.READING;
       case Command.SetConstraints ignored -> Placement.READING;
       case Command.Begin ignored -> Placement.OUTSIDE;
@@ -211,7 +207,6 @@ public final class Commands implements CommandRunner {
       case Command.RestoreDatabase restore -> backups.restore(restore, context);
       case Command.Analyze analyze -> maintenance.analyze(analyze);
       case Command.AnalyzeCompression analyze -> CompressionRows.of(analyze.table(), context);
-      case Command.Call call -> calls.run(call, parameters, context);
       case Command.RunProcedure call -> context.runProcedure(call, parameters);
       case Command.SetConstraints set -> {
         context.setConstraints(set);

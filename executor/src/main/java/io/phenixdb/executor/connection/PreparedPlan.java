@@ -290,7 +290,6 @@ record PreparedPlan(
       case Command.RestoreDatabase ignored -> StatementKind.OTHER;
       case Command.Analyze ignored -> StatementKind.OTHER;
       case Command.AnalyzeCompression ignored -> StatementKind.OTHER;
-      case Command.Call ignored -> StatementKind.OTHER;
       case Command.RunProcedure ignored -> StatementKind.OTHER;
       case Command.SetConstraints ignored -> StatementKind.TRANSACTION;
     };

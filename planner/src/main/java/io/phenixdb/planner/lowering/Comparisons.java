@@ -1,6 +1,7 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.column.type.DataType;
@@ -47,7 +48,7 @@ final class Comparisons {
     if (right.kind() == TypeKind.NULL) {
       return left;
     }
-    if (isInteger(left) && isInteger(right)) {
+    if (Casts.isInteger(left) && Casts.isInteger(right)) {
       return left.kind().compareTo(right.kind()) >= 0 ? left : right;
     }
     if (left.isCharacter() && right.isCharacter()) {
@@ -65,12 +66,5 @@ final class Comparisons {
       throw new IllegalStateException("cannot compare " + left + " and " + right);
     }
     return TypeMapping.expressionType(least);
-  }
-
-  private static boolean isInteger(DataType type) {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
-      default -> false;
-    };
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -14,9 +15,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,9 @@ final class JoinLowering {
     List<DataType> types = keyTypes(left, right);
     int rightWidth = join.getRight().getRowType().getFieldCount();
     List<RexNode> turnedRest = new ArrayList<>();
-    keys.rest().forEach(conjunct -> turnedRest.add(conjunct.accept(turn(leftWidth, rightWidth))));
+    keys.rest()
+        .forEach(
+            conjunct -> turnedRest.add(conjunct.accept(Rewrites.swapped(leftWidth, rightWidth))));
     return new PhysicalPlan.HashJoin(
         lowering.lower(join.getRight()),
         lowering.lower(join.getLeft()),
@@ -116,18 +117,6 @@ final class JoinLowering {
         condition(turnedRest),
         lowering.columns(join.getRowType()),
         lowering.notes(join));
-  }
-
-  /** Numbers the fields of both sides as when the sides change places. */
-  static RexShuttle turn(int leftWidth, int rightWidth) {
-    return new RexShuttle() {
-      @Override
-      public RexNode visitInputRef(RexInputRef reference) {
-        int index = reference.getIndex();
-        return new RexInputRef(
-            index < leftWidth ? index + rightWidth : index - leftWidth, reference.getType());
-      }
-    };
   }
 
   private double rows(RelNode rel) {
@@ -213,7 +202,9 @@ final class JoinLowering {
     List<PlanColumn> turnedColumns = new ArrayList<>(columns.subList(leftWidth, columns.size()));
     turnedColumns.addAll(columns.subList(0, leftWidth));
     List<RexNode> turnedRest = new ArrayList<>();
-    keys.rest().forEach(conjunct -> turnedRest.add(conjunct.accept(turn(leftWidth, rightWidth))));
+    keys.rest()
+        .forEach(
+            conjunct -> turnedRest.add(conjunct.accept(Rewrites.swapped(leftWidth, rightWidth))));
     PhysicalPlan turned =
         new PhysicalPlan.HashJoin(
             lowering.lower(join.getRight()),

@@ -3,6 +3,7 @@ package io.phenixdb.planner.lowering;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -233,15 +233,7 @@ final class LateralLowering {
                 : access;
           }
         };
-    RelNode right =
-        join.getRight()
-            .accept(
-                new RelHomogeneousShuttle() {
-                  @Override
-                  public RelNode visit(RelNode other) {
-                    return super.visit(other).accept(asParameters);
-                  }
-                });
+    RelNode right = Rewrites.everywhere(join.getRight(), asParameters);
     outerValues += width;
     PhysicalPlan plan = lowering.lower(right);
     outerValues = enclosing;

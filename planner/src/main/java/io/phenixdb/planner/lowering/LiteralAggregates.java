@@ -1,12 +1,11 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 
@@ -53,7 +52,6 @@ final class LiteralAggregates {
               ? call.rexList.getFirst()
               : aggregate.getCluster().getRexBuilder().makeInputRef(rest, next++));
     }
-    return LogicalProject.create(
-        rest, List.of(), columns, aggregate.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(rest, columns, aggregate);
   }
 }

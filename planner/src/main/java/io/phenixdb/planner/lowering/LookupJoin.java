@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
@@ -25,7 +26,6 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -188,16 +188,9 @@ final class LookupJoin {
   /** Whether a value finds its equals in a column without a cast. */
   private static boolean isLookedUpAsItIs(DataType value, DataType column) {
     return value.equals(column)
-        || (value.layout() == Layout.LONG && isInteger(value) && isInteger(column))
+        || (value.layout() == Layout.LONG && Casts.isInteger(value) && Casts.isInteger(column))
         || (value.isCharacter()
             && (column.kind() == TypeKind.VARCHAR || column.kind() == TypeKind.CHAR));
-  }
-
-  private static boolean isInteger(DataType type) {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
-      default -> false;
-    };
   }
 
   private PhysicalPlan lookups(int key, @Nullable LookupIndex index, Values values, String remark) {
@@ -206,7 +199,7 @@ final class LookupJoin {
     List<RexNode> conditions = new ArrayList<>(RelOptUtil.conjunctions(join.getCondition()));
     conditions.removeAll(values.used());
     for (RexNode conjunct : path.conjuncts()) {
-      conditions.add(conjunct.accept(onJoinedRow(tableColumns, leftWidth)));
+      conditions.add(conjunct.accept(path.placedIn(tableColumns, leftWidth)));
     }
     AccessPath wide =
         new AccessPath(path.optTable(), path.table(), tableColumns, null, path.tiers());
@@ -237,21 +230,5 @@ final class LookupJoin {
         ? looked
         : ProjectionLowering.picked(
             looked, IntStream.range(0, wanted.size()).boxed().toList(), wanted);
-  }
-
-  /** Moves fields of the table behind those of the left side; reads more columns where it must. */
-  private RexShuttle onJoinedRow(List<Integer> tableColumns, int leftWidth) {
-    return new RexShuttle() {
-      @Override
-      public RexNode visitInputRef(RexInputRef reference) {
-        int column = AccessPath.column(path.table(), reference.getIndex());
-        int position = tableColumns.indexOf(column);
-        if (position < 0) {
-          position = tableColumns.size();
-          tableColumns.add(column);
-        }
-        return new RexInputRef(leftWidth + position, reference.getType());
-      }
-    };
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -11,7 +13,6 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -69,7 +70,7 @@ final class TurnedJoin {
         join.getRight(),
         join.getLeft(),
         join.getHints(),
-        join.getCondition().accept(JoinLowering.turn(leftWidth, rightWidth)),
+        join.getCondition().accept(Rewrites.swapped(leftWidth, rightWidth)),
         Set.of(),
         JoinRelType.INNER);
   }
@@ -82,9 +83,7 @@ final class TurnedJoin {
       return null;
     }
     RexBuilder builder = join.getCluster().getRexBuilder();
-    RelNode values =
-        LogicalProject.create(
-            join.getRight(), List.of(), keys.right(), (List<String>) null, Set.of());
+    RelNode values = Plans.project(join.getRight(), keys.right(), null);
     boolean unique =
         Boolean.TRUE.equals(
             join.getCluster()

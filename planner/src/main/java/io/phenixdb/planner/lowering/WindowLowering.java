@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.IntervalFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.ZonedTimeFunction;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.type.Casts;
@@ -120,16 +121,11 @@ final class WindowLowering {
   }
 
   private void collect(RexNode node) {
-    node.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitOver(RexOver over) {
-            if (!known.containsKey(over)) {
-              add(over);
-            }
-            return over;
-          }
-        });
+    for (RexOver over : Rewrites.windows(List.of(node))) {
+      if (!known.containsKey(over)) {
+        add(over);
+      }
+    }
   }
 
   private void add(RexOver over) {

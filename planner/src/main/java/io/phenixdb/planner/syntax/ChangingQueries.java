@@ -2,12 +2,8 @@ package io.phenixdb.planner.syntax;
 
 import java.util.Locale;
 import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.apache.calcite.util.Util;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells queries that give other rows each time they run: where WITH names one, it runs once and all
@@ -27,22 +23,10 @@ public final class ChangingQueries {
 
   /** Whether a query calls for a random number, a new id or the next value of a sequence. */
   public static boolean isOne(SqlNode query) {
-    try {
-      query.accept(new Finder());
-      return false;
-    } catch (Util.FoundOne found) {
-      return true;
-    }
-  }
-
-  private static final class Finder extends SqlBasicVisitor<@Nullable Void> {
-    @Override
-    public @Nullable Void visit(SqlCall call) {
-      if (call.getKind() == SqlKind.NEXT_VALUE
-          || FUNCTIONS.contains(call.getOperator().getName().toUpperCase(Locale.ROOT))) {
-        throw Util.FoundOne.NULL;
-      }
-      return super.visit(call);
-    }
+    return Calls.anyIn(
+        query,
+        call ->
+            call.getKind() == SqlKind.NEXT_VALUE
+                || FUNCTIONS.contains(call.getOperator().getName().toUpperCase(Locale.ROOT)));
   }
 }

@@ -5,7 +5,6 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSpecialOperator;
@@ -35,7 +34,7 @@ public final class DomainValue extends SqlSpecialOperator {
    */
   public static SqlNode of(ColumnDefinition column, boolean stored) {
     return new DomainValue(column.domainId(), stored)
-        .createCall(SqlParserPos.ZERO, new SqlIdentifier(column.name(), SqlParserPos.ZERO));
+        .createCall(SqlParserPos.ZERO, Trees.name(column.name()));
   }
 
   /** The id of the domain that a type names, or that its elements are of; else 0. */

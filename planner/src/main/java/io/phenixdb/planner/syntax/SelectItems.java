@@ -2,6 +2,7 @@ package io.phenixdb.planner.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -9,8 +10,8 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** The select list of a query, as ORDER BY refers to it: by position, alias or expression. */
@@ -37,42 +38,25 @@ public record SelectItems(SqlNodeList items) {
     if (node instanceof SqlNumericLiteral number && number.isInteger()) {
       int position = number.intValue(true);
       return position >= 1 && position <= items.size()
-          ? withoutAlias(items.get(position - 1))
+          ? SqlUtil.stripAs(items.get(position - 1))
           : node;
     }
     if (node instanceof SqlIdentifier name && name.isSimple()) {
       for (SqlNode item : items) {
         if (item.getKind() == SqlKind.AS
             && ((SqlIdentifier) ((SqlCall) item).operand(1)).getSimple().equals(name.getSimple())) {
-          return withoutAlias(item);
+          return SqlUtil.stripAs(item);
         }
       }
     }
     return node;
   }
 
-  private static SqlNode withoutAlias(SqlNode item) {
-    return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
-  }
-
   /** Whether an item has a star that stands for columns. */
   public static boolean isStar(SqlNode item) {
-    boolean[] found = {false};
-    item.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            found[0] |= id.isStar();
-            return null;
-          }
-
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            // COUNT(*) has a star of its own.
-            boolean inner = call.isA(SqlKind.QUERY) || call.getOperator() instanceof SqlFunction;
-            return inner ? null : super.visit(call);
-          }
-        });
-    return found[0];
+    // COUNT(*) has a star of its own.
+    Predicate<SqlCall> entered =
+        call -> !call.isA(SqlKind.QUERY) && !(call.getOperator() instanceof SqlFunction);
+    return Calls.find(item, SqlIdentifier.class, entered).stream().anyMatch(SqlIdentifier::isStar);
   }
 }

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.syntax;
 
+import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +28,9 @@ public final class Selects {
     return of(position, SqlNodeList.of(SqlIdentifier.star(position)), from, null);
   }
 
-  /** {@code SELECT * FROM (query)}. */
-  public static SqlSelect around(SqlNode query) {
-    SqlParserPos position = query.getParserPosition();
-    return all(
-        SqlStdOperatorTable.AS.createCall(position, query, new SqlIdentifier("$rows", position)));
+  /** The same without a position. */
+  public static SqlSelect of(
+      List<? extends SqlNode> items, @Nullable SqlNode from, @Nullable SqlNode condition) {
+    return of(SqlParserPos.ZERO, Trees.list(items), from, condition);
   }
 }

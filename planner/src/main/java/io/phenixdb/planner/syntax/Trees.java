@@ -47,6 +47,10 @@ public final class Trees {
     return new SqlIdentifier(List.of(parts), ZERO);
   }
 
+  public static SqlIdentifier name(List<String> parts) {
+    return new SqlIdentifier(parts, ZERO);
+  }
+
   /** The name of an object with its schema. */
   public static SqlIdentifier name(QualifiedName name) {
     return name(name.schema(), name.name());
@@ -311,5 +315,11 @@ public final class Trees {
         rows,
         new InsertStatement.Clauses(
             null, false, InsertStatement.Overriding.SYSTEM_VALUE, null, null));
+  }
+
+  /** An item of WITH that only has a name; its rows are computed elsewhere. */
+  public static SqlWithItem withItem(String name) {
+    return new SqlWithItem(
+        ZERO, name(name), null, name(name), SqlLiteral.createBoolean(false, ZERO));
   }
 }

@@ -56,6 +56,11 @@ public record ColumnDefinition(
     type = Collation.apply(collation, type);
   }
 
+  /** A column without a default, an identity or a comment. */
+  public ColumnDefinition(int id, String name, DataType type, boolean nullable) {
+    this(id, name, type, nullable, null, IdentityKind.NONE, 0, null);
+  }
+
   /** A column that is not generated. */
   public ColumnDefinition(
       int id,
@@ -180,8 +185,8 @@ public record ColumnDefinition(
         declaredType);
   }
 
-  /** The column with another text of what it is generated from. */
-  public ColumnDefinition generatedAs(String sql) {
+  /** The column with another text of what it is generated from, or none. */
+  public ColumnDefinition generatedAs(@Nullable String sql) {
     return new ColumnDefinition(
         id,
         name,

@@ -15,9 +15,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Binds one call of an aggregate that a user has created. The rows of a group are collected in an
@@ -98,8 +96,7 @@ final class UserAggregates {
   private RexNode call(AggregateDefinition.Step step, List<RexNode> arguments) {
     List<String> names = Trees.numbered("$", arguments.size());
     Scope scope = Scope.root().with((name, _) -> arguments.get(names.indexOf(name.getSimple())));
-    SqlNode call =
-        Trees.call(new SqlIdentifier(step.name(catalog), SqlParserPos.ZERO), Trees.names(names));
+    SqlNode call = Trees.call(Trees.name(step.name(catalog)), Trees.names(names));
     return binder.relations().inside(function, () -> binder.bind(call, scope));
   }
 }

@@ -10,6 +10,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -26,7 +27,6 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlAsofJoin;
@@ -169,15 +169,14 @@ final class JoinBinder {
     }
     /* Calcite's rewrites do not look into the conditions of this join, so outer columns become left ones. */
     Map<RexNode, RexInputRef> outerColumns = new LinkedHashMap<>();
-    new RexShuttle() {
-      @Override
-      public RexNode visitInputRef(RexInputRef column) {
-        if (!readsOnly(column, left) && !readsOnly(column, right)) {
-          outerColumns.put(column, column);
-        }
-        return column;
-      }
-    }.apply(ofBoth);
+    Rewrites.columns(
+            column -> {
+              if (!readsOnly(column, left) && !readsOnly(column, right)) {
+                outerColumns.put(column, column);
+              }
+              return column;
+            })
+        .apply(ofBoth);
     return algebra.asofJoin(
         algebra.extend(left.rows(), outerColumns),
         algebra.filter(right.rows(), make.and(ofRight.getOrDefault(true, List.of()))),

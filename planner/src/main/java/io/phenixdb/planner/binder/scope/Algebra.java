@@ -32,7 +32,6 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlOperator;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -244,18 +243,9 @@ public final class Algebra {
       boolean distinct,
       int filter,
       RelCollation order) {
-    return AggregateCall.create(
-        SqlParserPos.ZERO,
-        AggregateOperator.of(function, type),
-        distinct,
-        false,
-        false,
-        List.of(),
-        arguments,
-        filter,
-        null,
-        order,
-        type,
-        null);
+    return AggregateOperator.call(function, type, arguments)
+        .withDistinct(distinct)
+        .withFilter(filter)
+        .withCollation(order);
   }
 }

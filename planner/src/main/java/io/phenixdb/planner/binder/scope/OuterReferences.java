@@ -1,11 +1,11 @@
 package io.phenixdb.planner.binder.scope;
 
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -81,13 +81,11 @@ final class OuterReferences {
             return withRel(visited, replaced(visited.rel, values));
           }
         };
-    return rel.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode other) {
-            CancelPoint.check();
-            return super.visit(other).accept(expressions);
-          }
+    return Rewrites.bottomUp(
+        rel,
+        each -> {
+          CancelPoint.check();
+          return each.accept(expressions);
         });
   }
 

@@ -34,6 +34,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -117,15 +118,11 @@ public final class GapFilling {
                     .equals(name.getSimple());
         boolean numbered =
             group instanceof SqlNumericLiteral number && number.toString().equals("" + (i + 1));
-        found = named || numbered ? expression(item) : found;
+        found = named || numbered ? SqlUtil.stripAs(item) : found;
       }
       groups.add(found);
     }
     return groups;
-  }
-
-  private static SqlNode expression(SqlNode item) {
-    return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
   }
 
   private SqlCall query(List<SqlNode> groups) {
@@ -137,7 +134,7 @@ public final class GapFilling {
     ItemNames.resolve(select);
     List<SqlNode> items = new ArrayList<>();
     for (SqlNode item : select.getSelectList()) {
-      SqlNode shown = Objects.requireNonNull(expression(item).accept(new Outside()));
+      SqlNode shown = Objects.requireNonNull(SqlUtil.stripAs(item).accept(new Outside()));
       SqlIdentifier name = name(item);
       items.add(
           name == null
@@ -166,7 +163,7 @@ public final class GapFilling {
               public SqlNode visit(SqlIdentifier name) {
                 for (SqlNode item : select.getSelectList()) {
                   if (item.getKind() == SqlKind.AS && name.equalsDeep(name(item), Litmus.IGNORE)) {
-                    return CopyingShuttle.copy(expression(item));
+                    return CopyingShuttle.copy(SqlUtil.stripAs(item));
                   }
                 }
                 return name;

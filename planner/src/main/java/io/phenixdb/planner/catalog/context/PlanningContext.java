@@ -198,10 +198,15 @@ public record PlanningContext(
   }
 
   private PlanningContext with(Catalog other, TableStatistics known) {
+    return with(other, known, schema, laterSchemas);
+  }
+
+  private PlanningContext with(
+      Catalog other, TableStatistics known, String first, List<String> later) {
     return new PlanningContext(
         other,
-        schema,
-        laterSchemas,
+        first,
+        later,
         temporarySchema,
         user,
         known,
@@ -229,44 +234,16 @@ public record PlanningContext(
 
   /** The same with a schema at the front of the search path. */
   public PlanningContext preferring(String first) {
-    return new PlanningContext(
+    return with(
         catalog,
-        first,
-        Stream.concat(Stream.of(schema), laterSchemas.stream()).toList(),
-        temporarySchema,
-        user,
         statistics,
-        newObjectId,
-        internal,
-        rewrites,
-        dialect,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        definition,
-        resolution,
-        token);
+        first,
+        Stream.concat(Stream.of(schema), laterSchemas.stream()).toList());
   }
 
   /** The same for another user, such as the owner of a view. */
   public PlanningContext withUser(String other) {
-    return new PlanningContext(
-        catalog,
-        schema,
-        laterSchemas,
-        temporarySchema,
-        other,
-        statistics,
-        newObjectId,
-        internal,
-        rewrites,
-        dialect,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        definition,
-        resolution,
-        token);
+    return with(other, token, dialect, definition, resolution);
   }
 
   /** Plans something, and records what that looks up in the catalog. */
@@ -281,23 +258,7 @@ public record PlanningContext(
 
   /** The same with the limits of a token, or without any for null. */
   public PlanningContext withToken(@Nullable TokenLimits other) {
-    return new PlanningContext(
-        catalog,
-        schema,
-        laterSchemas,
-        temporarySchema,
-        user,
-        statistics,
-        newObjectId,
-        internal,
-        rewrites,
-        dialect,
-        externalAccess,
-        rowSecurity,
-        generatedKeys,
-        definition,
-        resolution,
-        other);
+    return with(user, other, dialect, definition, resolution);
   }
 
   /** The same inside a view, or inside a policy or a constraint of a table. */
@@ -356,25 +317,33 @@ public record PlanningContext(
     }
   }
 
+  private PlanningContext with(Dialect rules, @Nullable DefinitionScope scope, Resolution other) {
+    return with(user, token, rules, scope, other);
+  }
+
   private PlanningContext with(
-      Dialect otherDialect, @Nullable DefinitionScope scope, Resolution other) {
+      String role,
+      @Nullable TokenLimits limits,
+      Dialect rules,
+      @Nullable DefinitionScope scope,
+      Resolution other) {
     return new PlanningContext(
         catalog,
         schema,
         laterSchemas,
         temporarySchema,
-        user,
+        role,
         statistics,
         newObjectId,
         internal,
         rewrites,
-        otherDialect,
+        rules,
         externalAccess,
         rowSecurity,
         generatedKeys,
         scope,
         other,
-        token);
+        limits);
   }
 
   private record LocalStatistics(TableStatistics all) implements TableStatistics {

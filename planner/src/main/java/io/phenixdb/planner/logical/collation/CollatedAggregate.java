@@ -101,18 +101,11 @@ final class CollatedAggregate {
     if (compared.returned(arguments, RelCollations.of(order).getKeys()) instanceof Integer result
         && !(values.get(result) instanceof RexInputRef)) {
       RelDataType type = keys.typeOfResult(values.get(result), call.getType());
-      return AggregateCall.create(
-          AggregateOperator.of(compared.function(), type),
-          call.isDistinct(),
-          false,
-          false,
-          List.of(),
-          arguments,
-          call.filterArg,
-          null,
-          RelCollations.of(order),
-          type,
-          call.getName());
+      return AggregateOperator.call(compared.function(), type, arguments)
+          .withDistinct(call.isDistinct())
+          .withFilter(call.filterArg)
+          .withCollation(RelCollations.of(order))
+          .withName(call.getName());
     }
     return call.withArgList(arguments).withCollation(RelCollations.of(order));
   }

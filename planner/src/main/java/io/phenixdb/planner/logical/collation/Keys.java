@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.catalog.builtin.CollationFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
@@ -17,11 +18,9 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -119,8 +118,6 @@ record Keys(ExpressionBuilder builder) {
 
   /** A projection, or the input where that changes nothing. */
   static RelNode project(RelNode rel, List<RexNode> values, @Nullable List<String> names) {
-    return RexUtil.isIdentity(values, rel.getRowType())
-        ? rel
-        : LogicalProject.create(rel, List.of(), values, names, Set.of());
+    return RexUtil.isIdentity(values, rel.getRowType()) ? rel : Plans.project(rel, values, names);
   }
 }

@@ -13,10 +13,7 @@ import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The relations that stored texts name, in which each has its schema before it: {@link
- * NameQualifier} has written them so. Stateless.
- */
+/** The relations that stored texts name, in which each has its schema before it. Stateless. */
 public final class RelationNames {
   private RelationNames() {}
 
@@ -37,13 +34,12 @@ public final class RelationNames {
     List<SqlIdentifier> found = new ArrayList<>();
     SqlNode unused =
         tree.accept(
-            new TableNameShuttle() {
-              @Override
-              protected SqlIdentifier renamed(SqlIdentifier name) {
-                found.add(name);
-                return name;
-              }
-            });
+            new TableNameShuttle(
+                name -> {
+                  found.add(name);
+                  return name;
+                },
+                false));
     return found;
   }
 
@@ -57,15 +53,12 @@ public final class RelationNames {
     private final Function<QualifiedName, List<String>> names;
 
     Replacing(Function<QualifiedName, List<String>> names) {
+      super(name -> name.names.size() == 2 ? other(name, names) : name, false);
       this.names = names;
     }
 
-    @Override
-    protected SqlIdentifier renamed(SqlIdentifier name) {
-      return name.names.size() == 2 ? other(name) : name;
-    }
-
-    private SqlIdentifier other(SqlIdentifier name) {
+    private static SqlIdentifier other(
+        SqlIdentifier name, Function<QualifiedName, List<String>> names) {
       SqlParserPos position = name.getParserPosition();
       String schema = name.isSimple() ? "" : name.names.get(name.names.size() - 2);
       return new SqlIdentifier(
@@ -79,7 +72,8 @@ public final class RelationNames {
       }
       SqlIdentifier name = type.getTypeName();
       SqlParserPos position = type.getParserPosition();
-      return new SqlDataTypeSpec(new SqlUserDefinedTypeNameSpec(other(name), position), position);
+      return new SqlDataTypeSpec(
+          new SqlUserDefinedTypeNameSpec(other(name, names), position), position);
     }
   }
 }

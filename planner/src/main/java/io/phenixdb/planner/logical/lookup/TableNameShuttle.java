@@ -4,9 +4,11 @@ import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.syntax.Trees;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Copies a query with other names for the tables, views and graphs that it reads. What stands in
  * FROM names them; other identifiers are columns.
  */
-public abstract class TableNameShuttle extends SqlShuttle {
+public class TableNameShuttle extends SqlShuttle {
   /** The operand of a select that holds its FROM clause. */
   private static final int FROM_OPERAND = 2;
 
@@ -33,17 +35,24 @@ public abstract class TableNameShuttle extends SqlShuttle {
   private static final Set<SqlKind> FROM_WRAPPERS =
       Set.of(SqlKind.AS, SqlKind.LATERAL, SqlKind.TABLE_REF);
 
-  /** The name to write in the place of one; the same for what stays. */
-  protected abstract SqlIdentifier renamed(SqlIdentifier name);
+  /** Gives the name to write in the place of one; the same for what stays. */
+  private final UnaryOperator<SqlIdentifier> renaming;
 
-  /**
-   * What to write for a table without an alias.
-   *
-   * @param table under its new name
-   * @param name the old one
-   */
-  protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
-    return table;
+  /** Whether a table without an alias gets its old name as one. */
+  private final boolean keepsNames;
+
+  TableNameShuttle(UnaryOperator<SqlIdentifier> renaming, boolean keepsNames) {
+    this.renaming = renaming;
+    this.keepsNames = keepsNames;
+  }
+
+  /** A copy of a query that reads other relations under the old names. */
+  public static SqlNode redirected(SqlNode query, UnaryOperator<SqlIdentifier> target) {
+    return Objects.requireNonNull(query.accept(new TableNameShuttle(target, true)));
+  }
+
+  private SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
+    return keepsNames ? Trees.as(table, name.names.getLast()) : table;
   }
 
   @Override
@@ -56,7 +65,7 @@ public abstract class TableNameShuttle extends SqlShuttle {
             ? null
             : new GraphTable(
                 inner.getParserPosition(),
-                renamed(inner.graph()),
+                renaming.apply(inner.graph()),
                 inner.patterns(),
                 inner.where(),
                 inner.columns());
@@ -100,7 +109,7 @@ public abstract class TableNameShuttle extends SqlShuttle {
       }
       case PastTable past -> {
         SqlNode moments = Objects.requireNonNull(super.visit(past));
-        PastTable copy = ((PastTable) moments).of(renamed(past.table()));
+        PastTable copy = ((PastTable) moments).of(renaming.apply(past.table()));
         yield aliased ? copy : withoutAlias(copy, past.table());
       }
       case SqlCall call when FROM_WRAPPERS.contains(call.getKind()) -> {
@@ -116,7 +125,7 @@ public abstract class TableNameShuttle extends SqlShuttle {
   }
 
   private SqlIdentifier table(SqlIdentifier name) {
-    return OnlyName.like(name, renamed(name));
+    return OnlyName.like(name, renaming.apply(name));
   }
 
   private static SqlNodeList tiers(TieredTable tiered) {

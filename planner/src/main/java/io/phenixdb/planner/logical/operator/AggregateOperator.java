@@ -1,6 +1,9 @@
 package io.phenixdb.planner.logical.operator;
 
 import io.phenixdb.planner.plan.physical.AggregateFunction;
+import java.util.List;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -63,5 +66,22 @@ public final class AggregateOperator extends SqlAggFunction {
   /** The function. */
   public AggregateFunction function() {
     return function;
+  }
+
+  /** A call over some input columns, without DISTINCT, FILTER or ORDER BY. */
+  public static AggregateCall call(
+      AggregateFunction function, RelDataType type, List<Integer> arguments) {
+    return AggregateCall.create(
+        of(function, type),
+        false,
+        false,
+        false,
+        List.of(),
+        arguments,
+        -1,
+        null,
+        RelCollations.EMPTY,
+        type,
+        null);
   }
 }

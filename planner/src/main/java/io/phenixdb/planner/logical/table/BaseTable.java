@@ -34,11 +34,6 @@ public final class BaseTable extends AbstractTable {
         ordinal -> statistics.column(definition.id(), definition.columns().get(ordinal).id());
   }
 
-  /** The definition behind it. */
-  public TableDefinition definition() {
-    return definition;
-  }
-
   @Override
   public RelDataType getRowType(RelDataTypeFactory factory) {
     PhenixTypeFactory types = (PhenixTypeFactory) factory;

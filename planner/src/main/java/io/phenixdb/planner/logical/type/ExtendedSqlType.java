@@ -2,39 +2,26 @@ package io.phenixdb.planner.logical.type;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
-import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataTypeFamily;
-import org.apache.calcite.sql.type.BasicSqlType;
 import org.apache.calcite.sql.type.SqlTypeName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An extended type inside the planner. It is opaque to Calcite, so no rule computes with its values
  * or converts them.
  */
-public final class ExtendedSqlType extends BasicSqlType {
-  private final DataType dataType;
-  private final boolean nullable;
+public final class ExtendedSqlType extends MarkedSqlType<DataType> {
 
   private enum Family implements RelDataTypeFamily {
     EXTENDED
   }
 
   ExtendedSqlType(DataType dataType, boolean nullable) {
-    super(PhenixTypeSystem.INSTANCE, SqlTypeName.OTHER);
-    this.dataType = dataType;
-    this.nullable = nullable;
-    computeDigest();
+    super(SqlTypeName.OTHER, dataType, nullable);
   }
 
   /** The storage type. */
   public DataType dataType() {
-    return dataType;
-  }
-
-  @Override
-  public boolean isNullable() {
-    return nullable;
+    return mark;
   }
 
   @Override
@@ -43,13 +30,11 @@ public final class ExtendedSqlType extends BasicSqlType {
   }
 
   @Override
-  protected void generateTypeString(StringBuilder text, boolean withDetail) {
-    // The base class asks before the fields are set.
-    if (dataType != null) {
-      text.append(dataType);
-      if (withDetail) {
-        appendDetail(text, dataType);
-      }
+  void appendName(StringBuilder text, boolean withDetail) {
+
+    text.append(mark);
+    if (withDetail) {
+      appendDetail(text, mark);
     }
   }
 
@@ -72,17 +57,5 @@ public final class ExtendedSqlType extends BasicSqlType {
       }
       text.append(')');
     }
-  }
-
-  @Override
-  public boolean deepEquals(@Nullable Object other) {
-    return other instanceof ExtendedSqlType that
-        && that.dataType.equals(dataType)
-        && that.nullable == nullable;
-  }
-
-  @Override
-  public int deepHashCode() {
-    return Objects.hash(dataType, nullable);
   }
 }

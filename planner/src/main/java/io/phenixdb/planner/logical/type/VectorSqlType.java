@@ -10,8 +10,6 @@ import org.apache.calcite.sql.type.ArraySqlType;
  * dimension.
  */
 public final class VectorSqlType extends ArraySqlType {
-  /** Dimension of a vector whose text leaves it open, as in {@code CAST(? AS VECTOR)}. */
-  public static final int ANY_DIMENSION = -1;
 
   private final int dimension;
   private final VectorElement element;
@@ -23,7 +21,7 @@ public final class VectorSqlType extends ArraySqlType {
     computeDigest();
   }
 
-  /** Number of components, or {@link #ANY_DIMENSION}. */
+  /** Number of components, or -1 where the text leaves it open. */
   public int dimension() {
     return dimension;
   }

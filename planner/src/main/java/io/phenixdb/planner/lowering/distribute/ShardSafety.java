@@ -9,6 +9,7 @@ import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 
 /** The allow-lists of the operators and expressions that may be in a fragment. Stateless. */

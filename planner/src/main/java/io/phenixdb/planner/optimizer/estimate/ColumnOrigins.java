@@ -2,7 +2,6 @@ package io.phenixdb.planner.optimizer.estimate;
 
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
-import org.apache.calcite.plan.hep.HepRelVertex;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -17,14 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnOrigins {
   private ColumnOrigins() {}
 
-  /** The expression that stands for a member of a HEP graph, or the expression itself. */
-  public static RelNode current(RelNode rel) {
-    return rel instanceof HepRelVertex vertex ? vertex.getCurrentRel() : rel;
-  }
-
   /** The column that a field comes from, or null when it is computed or not known. */
   public static @Nullable KnownColumn of(RelNode rel, int field) {
-    RelNode node = current(rel);
+    RelNode node = rel.stripped();
     AccessPath path = AccessPath.of(node);
     if (path != null) {
       int column = path.columns().get(field);

@@ -34,7 +34,7 @@ final class DistinctRows {
     if (fields.isEmpty()) {
       return 1;
     }
-    RelNode node = ColumnOrigins.current(rel);
+    RelNode node = rel.stripped();
     double rows = estimates.getRowCount(node);
     AccessPath path = AccessPath.of(node);
     double most =

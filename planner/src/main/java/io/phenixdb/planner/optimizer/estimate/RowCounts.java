@@ -42,7 +42,7 @@ public final class RowCounts extends RelMetadataQuery {
   @Override
   public Double getRowCount(RelNode rel) {
     CancelPoint.check();
-    RelNode node = ColumnOrigins.current(rel);
+    RelNode node = rel.stripped();
     Double known = rows.get(node);
     if (known == null) {
       Double estimate = estimate(node);
@@ -57,7 +57,7 @@ public final class RowCounts extends RelMetadataQuery {
    */
   @Override
   public @Nullable Double getMaxRowCount(RelNode rel) {
-    return ColumnOrigins.current(rel) instanceof Join join && join.getJoinType() == JoinRelType.ANTI
+    return rel.stripped() instanceof Join join && join.getJoinType() == JoinRelType.ANTI
         ? getMaxRowCount(join.getLeft())
         : super.getMaxRowCount(rel);
   }
@@ -65,7 +65,7 @@ public final class RowCounts extends RelMetadataQuery {
   /** What is known of all rows; nothing where Calcite infers a comparison with NULL and fails. */
   @Override
   public RelOptPredicateList getPulledUpPredicates(RelNode rel) {
-    if (ColumnOrigins.current(rel) instanceof Intersect intersect) {
+    if (rel.stripped() instanceof Intersect intersect) {
       // Calcite compares the inputs' predicates by compiling them, which fails for subqueries.
       return getPulledUpPredicates(intersect.getInput(0));
     }
@@ -117,7 +117,7 @@ public final class RowCounts extends RelMetadataQuery {
 
   /** The left join whose right side a field comes from, or null. */
   private static @Nullable Join leftJoinAdding(RelNode rel, int field) {
-    return switch (ColumnOrigins.current(rel)) {
+    return switch (rel.stripped()) {
       case Project project when project.getProjects().get(field) instanceof RexInputRef below ->
           leftJoinAdding(project.getInput(), below.getIndex());
       case Join join when field < join.getLeft().getRowType().getFieldCount() ->

@@ -1,16 +1,16 @@
 package io.phenixdb.planner.optimizer.joinorder;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -131,19 +131,11 @@ final class JoinGraphReader {
     RexNode condition =
         semi.getCondition()
             .accept(
-                new RexShuttle() {
-                  @Override
-                  public RexNode visitInputRef(RexInputRef reference) {
-                    int field = reference.getIndex();
-                    int moved =
-                        field < fields.size()
-                            ? fields.get(field) - offset
-                            : field - fields.size() + width;
-                    return new RexInputRef(moved, reference.getType());
-                  }
-                });
-    return LogicalJoin.create(
-        rel, semi.getRight(), List.of(), condition, Set.of(), JoinRelType.SEMI);
+                Rewrites.moved(field ->
+                    field < fields.size()
+                        ? fields.get(field) - offset
+                        : field - fields.size() + width));
+    return Plans.join(rel, JoinRelType.SEMI, semi.getRight(), condition);
   }
 
   private int offset(int input) {
@@ -174,13 +166,7 @@ final class JoinGraphReader {
   }
 
   private void addConjuncts(RexNode condition, List<Integer> fields) {
-    RexShuttle numbered =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return new RexInputRef(fields.get(reference.getIndex()), reference.getType());
-          }
-        };
+    RexShuttle numbered = Rewrites.moved(fields::get);
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
       conjuncts.add(conjunct.accept(numbered));
     }

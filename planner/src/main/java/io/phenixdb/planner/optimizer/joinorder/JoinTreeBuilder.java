@@ -1,15 +1,14 @@
 package io.phenixdb.planner.optimizer.joinorder;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -82,7 +81,7 @@ final class JoinTreeBuilder {
     }
     return kept.size() == fields.size() || kept.isEmpty()
         ? built(rel, fields)
-        : built(LogicalProject.create(rel, List.of(), projects, names, Set.of()), kept);
+        : built(Plans.project(rel, projects, names), kept);
   }
 
   private Built built(RelNode rel, List<Integer> fields) {
@@ -101,15 +100,10 @@ final class JoinTreeBuilder {
     fields.addAll(right.fields());
     int leftWidth = left.fields().size();
     RexShuttle positioned =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            int position = left.positions()[reference.getIndex()];
-            return new RexInputRef(
-                position >= 0 ? position : leftWidth + right.positions()[reference.getIndex()],
-                reference.getType());
-          }
-        };
+        Rewrites.moved(field -> {
+          int position = left.positions()[field];
+          return position >= 0 ? position : leftWidth + right.positions()[field];
+        });
     boolean isTop = pair.inputs().cardinality() == graph.size();
     List<RexNode> conditions = new ArrayList<>();
     for (JoinGraph.Condition condition : graph.conditions()) {
@@ -118,13 +112,11 @@ final class JoinTreeBuilder {
       }
     }
     RelNode join =
-        LogicalJoin.create(
+        Plans.join(
             left.rel(),
+            JoinRelType.INNER,
             right.rel(),
-            List.of(),
-            RexUtil.composeConjunction(graph.builder(), conditions),
-            Set.of(),
-            JoinRelType.INNER);
+            RexUtil.composeConjunction(graph.builder(), conditions));
     return narrowed(join, fields, pair.inputs());
   }
 

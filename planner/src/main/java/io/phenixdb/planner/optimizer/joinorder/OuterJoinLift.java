@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimizer.joinorder;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,10 +10,8 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
@@ -85,22 +85,14 @@ final class OuterJoinLift {
     RexBuilder builder = group.getCluster().getRexBuilder();
     RelNode rest = kept.getFirst();
     List<RexNode> moved = new ArrayList<>();
-    RexShuttle closer =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return new RexInputRef(
-                position(reference.getIndex(), added, end, 0), reference.getType());
-          }
-        };
+    RexShuttle closer = Rewrites.moved(field -> position(field, added, end, 0));
     conjuncts.forEach(conjunct -> moved.add(conjunct.accept(closer)));
     for (int i = 1; i < kept.size(); i++) {
       RexNode condition =
           i == kept.size() - 1
               ? RexUtil.composeConjunction(builder, moved)
               : builder.makeLiteral(true);
-      rest =
-          LogicalJoin.create(rest, kept.get(i), List.of(), condition, Set.of(), JoinRelType.INNER);
+      rest = Plans.join(rest, JoinRelType.INNER, kept.get(i), condition);
     }
     RelMetadataQuery query = group.getCluster().getMetadataQuery();
     if (query.getRowCount(rest) > query.getRowCount(join.getLeft())) {
@@ -111,15 +103,8 @@ final class OuterJoinLift {
     RexNode condition =
         join.getCondition()
             .accept(
-                new RexShuttle() {
-                  @Override
-                  public RexNode visitInputRef(RexInputRef reference) {
-                    int field = reference.getIndex();
-                    return new RexInputRef(
-                        field < leftWidth ? field + offset : field - leftWidth + width,
-                        reference.getType());
-                  }
-                });
+                Rewrites.moved(
+                    field -> field < leftWidth ? field + offset : field - leftWidth + width));
     RelNode outer =
         LogicalJoin.create(
             rest, join.getRight(), join.getHints(), condition, Set.of(), JoinRelType.LEFT);
@@ -127,8 +112,7 @@ final class OuterJoinLift {
     for (int field : fields) {
       projects.add(builder.makeInputRef(outer, position(field, added, end, width)));
     }
-    return LogicalProject.create(
-        outer, List.of(), projects, group.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(outer, projects, group);
   }
 
   /** Where a field of the group is when those of the lifted side stand behind {@code width}. */

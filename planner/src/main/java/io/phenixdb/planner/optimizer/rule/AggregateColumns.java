@@ -1,13 +1,13 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -62,8 +62,7 @@ final class AggregateColumns {
     for (int i = aggregate.getGroupCount(); i < columns.size(); i++) {
       columns.set(i, builder.makeCall(HIDDEN, columns.get(i)));
     }
-    return LogicalProject.create(
-        aggregate, List.of(), columns, aggregate.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(aggregate, columns, aggregate);
   }
 
   /** The plan with hidden columns as they were, wherever they have got to. */
@@ -77,12 +76,6 @@ final class AggregateColumns {
                 : super.visitCall(call);
           }
         };
-    return plan.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode node) {
-            return super.visit(node).accept(revealing);
-          }
-        });
+    return Rewrites.everywhere(plan, revealing);
   }
 }

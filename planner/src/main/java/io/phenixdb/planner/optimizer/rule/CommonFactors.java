@@ -1,11 +1,10 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -18,33 +17,9 @@ import org.apache.calcite.sql.SqlKind;
 final class CommonFactors extends RelHomogeneousShuttle {
 
   @Override
-  public RelNode visit(LogicalFilter filter) {
-    RelNode visited = super.visit(filter);
-    if (!(visited instanceof LogicalFilter current)) {
-      return visited;
-    }
-    RexNode condition = factored(current.getCondition(), current.getCluster().getRexBuilder());
-    return condition.equals(current.getCondition())
-        ? current
-        : current.copy(current.getTraitSet(), current.getInput(), condition);
-  }
-
-  @Override
-  public RelNode visit(LogicalJoin join) {
-    RelNode visited = super.visit(join);
-    if (!(visited instanceof LogicalJoin current)) {
-      return visited;
-    }
-    RexNode condition = factored(current.getCondition(), current.getCluster().getRexBuilder());
-    return condition.equals(current.getCondition())
-        ? current
-        : current.copy(
-            current.getTraitSet(),
-            condition,
-            current.getLeft(),
-            current.getRight(),
-            current.getJoinType(),
-            current.isSemiJoinDone());
+  public RelNode visit(RelNode other) {
+    return Plans.withCondition(
+        super.visit(other), each -> factored(each, other.getCluster().getRexBuilder()));
   }
 
   private static RexNode factored(RexNode condition, RexBuilder builder) {

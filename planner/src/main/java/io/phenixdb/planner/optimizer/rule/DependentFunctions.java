@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -153,13 +154,7 @@ final class DependentFunctions extends RelHomogeneousShuttle {
                   : super.visitFieldAccess(access);
             }
           };
-      return plan.accept(
-          new RelHomogeneousShuttle() {
-            @Override
-            public RelNode visit(RelNode other) {
-              return super.visit(other).accept(accesses);
-            }
-          });
+      return Rewrites.everywhere(plan, accesses);
     }
   }
 }

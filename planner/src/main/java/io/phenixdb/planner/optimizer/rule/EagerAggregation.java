@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
@@ -8,9 +10,7 @@ import io.phenixdb.planner.plan.physical.AggregateFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -19,8 +19,6 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalAggregate;
-import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -206,47 +204,30 @@ final class EagerAggregation extends RelHomogeneousShuttle {
       RelNode partial = partial();
       int growth = partial.getRowType().getFieldCount() - fields.cardinality();
       RexShuttle renumbered =
-          new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef reference) {
-              int field = reference.getIndex();
-              int moved =
-                  fields.get(field)
-                      ? offset + keys.indexOf(field)
-                      : side == 0 ? field + growth : field;
-              return new RexInputRef(moved, reference.getType());
-            }
-          };
+          Rewrites.moved(field ->
+              fields.get(field)
+                  ? offset + keys.indexOf(field)
+                  : side == 0 ? field + growth : field);
       RelNode joined =
-          LogicalJoin.create(
+          Plans.join(
               side == 0 ? partial : join.getLeft(),
+              JoinRelType.INNER,
               side == 0 ? join.getRight() : partial,
-              List.of(),
-              join.getCondition().accept(renumbered),
-              Set.of(),
-              JoinRelType.INNER);
+              join.getCondition().accept(renumbered));
       List<RexNode> inputs = new ArrayList<>(renumbered.apply(groups));
       List<AggregateCall> calls = new ArrayList<>();
       for (AggregateCall call : aggregate.getAggCallList()) {
         inputs.add(RexInputRef.of(offset + keys.cardinality() + calls.size(), joined.getRowType()));
         calls.add(
-            AggregateCall.create(
-                AggregateOperator.of(Objects.requireNonNull(combining(call)), call.getType()),
-                false,
-                false,
-                false,
-                List.of(),
-                List.of(inputs.size() - 1),
-                -1,
-                null,
-                RelCollations.EMPTY,
-                call.getType(),
-                call.getName()));
+            AggregateOperator.call(
+                    Objects.requireNonNull(combining(call)),
+                    call.getType(),
+                    List.of(inputs.size() - 1))
+                .withName(call.getName()));
       }
       List<String> names = aggregate.getRowType().getFieldNames();
       return LogicalAggregate.create(
-          LogicalProject.create(
-              new JoinReordering().reorder(joined), List.of(), inputs, names, Set.of()),
+          Plans.project(new JoinReordering().reorder(joined), inputs, names),
           List.of(),
           ImmutableBitSet.range(groups.size()),
           null,
@@ -254,7 +235,7 @@ final class EagerAggregation extends RelHomogeneousShuttle {
     }
 
     private static RelNode project(RelNode input, List<RexNode> expressions) {
-      return LogicalProject.create(input, List.of(), expressions, (List<String>) null, Set.of());
+      return Plans.project(input, expressions, null);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import java.util.ArrayList;
@@ -12,7 +14,6 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldCollation;
@@ -50,7 +51,7 @@ final class FirstPlacesRule extends RelOptRule {
     Sort sort = call.rel(0);
     Project project = call.rel(1);
     List<RelFieldCollation> keys = sort.getCollation().getFieldCollations();
-    List<RexOver> windows = windows(project);
+    List<RexOver> windows = Rewrites.windows(project.getProjects());
     if (sort.fetch == null
         || sort.offset != null
         || keys.size() != 1
@@ -64,18 +65,6 @@ final class FirstPlacesRule extends RelOptRule {
         && follows(keys.getFirst(), project, order)) {
       call.transformTo(sort.copy(sort.getTraitSet(), List.of(ofFirst(project, order, sort.fetch))));
     }
-  }
-
-  private static List<RexOver> windows(Project project) {
-    List<RexOver> windows = new ArrayList<>();
-    new RexShuttle() {
-      @Override
-      public RexNode visitOver(RexOver over) {
-        windows.add(over);
-        return over;
-      }
-    }.visitEach(project.getProjects());
-    return windows;
   }
 
   private static boolean givesPlacesAs(RexOver window, RexOver first) {
@@ -103,19 +92,13 @@ final class FirstPlacesRule extends RelOptRule {
     columns.add(order.left);
     RelNode first =
         LogicalSort.create(
-            LogicalProject.create(input, List.of(), columns, (List<String>) null, Set.of()),
+            Plans.project(input, columns, null),
             RelCollations.of(
                 new RelFieldCollation(
                     key.getIndex(), order.getDirection(), order.getNullDirection())),
             null,
             fetch);
-    RexShuttle computed =
-        new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall call) {
-            return call.equals(order.left) ? key : super.visitCall(call);
-          }
-        };
+    RexShuttle computed = Rewrites.calls(call -> call.equals(order.left) ? key : null);
     return project.copy(
         project.getTraitSet(), first, computed.apply(project.getProjects()), project.getRowType());
   }

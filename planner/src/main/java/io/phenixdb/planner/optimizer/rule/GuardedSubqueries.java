@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -151,13 +151,8 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
     private RexShuttle outerFields(CorrelationId variable) {
       RexNode outer = builder.makeCorrel(row, variable);
       Map<Integer, RexNode> fields = new HashMap<>();
-      return new RexShuttle() {
-        @Override
-        public RexNode visitInputRef(RexInputRef reference) {
-          return fields.computeIfAbsent(
-              reference.getIndex(), index -> builder.makeFieldAccess(outer, index));
-        }
-      };
+      return Rewrites.substituted(
+          field -> fields.computeIfAbsent(field, index -> builder.makeFieldAccess(outer, index)));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -120,8 +121,7 @@ final class JoinSubqueries extends RelHomogeneousShuttle {
       int position = i < first ? i : (i + moved) % count;
       fields.add(input.getCluster().getRexBuilder().makeInputRef(input, position));
     }
-    return LogicalProject.create(
-        input, List.of(), fields, join.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(input, fields, join);
   }
 
   private static RelNode lateral(Join join) {

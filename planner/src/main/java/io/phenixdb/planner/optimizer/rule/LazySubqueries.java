@@ -3,6 +3,8 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
@@ -18,7 +20,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollations;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -28,7 +29,6 @@ import org.apache.calcite.rel.core.RepeatUnion;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -41,7 +41,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
@@ -83,14 +82,7 @@ public final class LazySubqueries extends RexShuttle {
     if (!NestedQueries.areIn(plan)) {
       return plan;
     }
-    return plan.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode other) {
-            RelNode rel = super.visit(other);
-            return rel.accept(new LazySubqueries(rel, parameters));
-          }
-        });
+    return Rewrites.bottomUp(plan, rel -> rel.accept(new LazySubqueries(rel, parameters)));
   }
 
   @Override
@@ -167,19 +159,8 @@ public final class LazySubqueries extends RexShuttle {
     RelDataType element = subquery.rel.getRowType().getFieldList().getFirst().getType();
     RelDataType type = types.of(DataType.array(TypeMapping.expressionType(element)), true);
     AggregateCall all =
-        AggregateCall.create(
-            SqlParserPos.ZERO,
-            AggregateOperator.of(AggregateFunction.ARRAY_AGG, type),
-            false,
-            false,
-            false,
-            List.of(),
-            List.of(0),
-            -1,
-            null,
-            RelCollations.of(0),
-            type,
-            null);
+        AggregateOperator.call(AggregateFunction.ARRAY_AGG, type, List.of(0))
+            .withCollation(RelCollations.of(0));
     RexNode values =
         parameters.add(
             RexSubQuery.scalar(
@@ -254,8 +235,7 @@ public final class LazySubqueries extends RexShuttle {
   }
 
   private static RexSubQuery select(RexNode value, RelNode from) {
-    return RexSubQuery.scalar(
-        LogicalProject.create(from, List.of(), List.of(value), List.of("value"), Set.of()));
+    return RexSubQuery.scalar(Plans.project(from, List.of(value), List.of("value")));
   }
 
   private RexNode call(ScalarFunction function, RelDataType type, List<RexNode> arguments) {

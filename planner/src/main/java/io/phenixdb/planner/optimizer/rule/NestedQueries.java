@@ -1,8 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rex.RexCall;
@@ -11,16 +11,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
 /** Rewrites a plan and the plans of all subqueries in its expressions, the innermost first. */
-final class NestedQueries extends RelHomogeneousShuttle {
+final class NestedQueries {
   private final UnaryOperator<RelNode> rewrite;
-  private final RexShuttle expressions =
-      new RexShuttle() {
-        @Override
-        public RexNode visitSubQuery(RexSubQuery subquery) {
-          RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-          return visited.clone(rewritten(visited.rel));
-        }
-      };
 
   NestedQueries(UnaryOperator<RelNode> rewrite) {
     this.rewrite = rewrite;
@@ -63,11 +55,6 @@ final class NestedQueries extends RelHomogeneousShuttle {
   }
 
   RelNode rewritten(RelNode plan) {
-    return rewrite.apply(plan.accept(this));
-  }
-
-  @Override
-  public RelNode visit(RelNode other) {
-    return super.visit(other).accept(expressions);
+    return rewrite.apply(Rewrites.everywhere(plan, Rewrites.subqueryPlans(this::rewritten)));
   }
 }

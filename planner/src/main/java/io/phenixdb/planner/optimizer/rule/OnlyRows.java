@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,8 +89,7 @@ final class OnlyRows extends RelHomogeneousShuttle {
             joins.joined, condition, ImmutableSet.copyOf(filter.getVariablesSet()));
     RexBuilder rex = filter.getCluster().getRexBuilder();
     List<RexNode> columns = new ArrayList<>(rex.identityProjects(filter.getRowType()));
-    return LogicalProject.create(
-        filtered, List.of(), columns, filter.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(filtered, columns, filter);
   }
 
   /** Joins the subqueries of one operator to its input. */

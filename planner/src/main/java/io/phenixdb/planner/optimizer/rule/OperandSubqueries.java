@@ -1,6 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,8 +61,7 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
     for (int i = 0; i < filter.getRowType().getFieldCount(); i++) {
       columns.add(filter.getCluster().getRexBuilder().makeInputRef(filtered, i));
     }
-    return LogicalProject.create(
-        filtered, List.of(), columns, filter.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(filtered, columns, filter);
   }
 
   private static RelNode project(Project project) {
@@ -128,22 +129,13 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
         names.add("$operand" + i);
       }
       if (variables.isEmpty()) {
-        return LogicalProject.create(input, List.of(), columns, names, Set.of());
+        return Plans.project(input, columns, names);
       }
       CorrelationId own = input.getCluster().createCorrel();
-      List<RexNode> renamed = new ArrayList<>();
-      for (RexNode column : columns) {
-        renamed.add(
-            column.accept(
-                new RexShuttle() {
-                  @Override
-                  public RexNode visitSubQuery(RexSubQuery subquery) {
-                    RexSubQuery outer = (RexSubQuery) super.visitSubQuery(subquery);
-                    return outer.clone(
-                        DeduplicateCorrelateVariables.go(builder, own, variables, outer.rel));
-                  }
-                }));
-      }
+      List<RexNode> renamed =
+          Rewrites.subqueryPlans(
+                  plan -> DeduplicateCorrelateVariables.go(builder, own, variables, plan))
+              .apply(columns);
       return LogicalProject.create(input, List.of(), renamed, names, Set.of(own));
     }
   }

@@ -2,6 +2,8 @@ package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,14 +74,7 @@ final class PassedValues extends RelHomogeneousShuttle {
 
   private RelNode subqueries(RelNode rel) {
     PassedValues inner = within(rel.getVariablesSet());
-    return rel.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subquery) {
-            RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-            return visited.clone(visited.rel.accept(inner));
-          }
-        });
+    return rel.accept(Rewrites.subqueryPlans(plan -> plan.accept(inner)));
   }
 
   private RelNode project(Project project) {
@@ -110,8 +105,7 @@ final class PassedValues extends RelHomogeneousShuttle {
         passing.rex.identityProjects(filter.getRowType()).stream()
             .map(RexNode.class::cast)
             .toList();
-    return LogicalProject.create(
-        filtered, List.of(), columns, filter.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(filtered, columns, filter);
   }
 
   /** The values from further out that the subqueries of one operator read. */
@@ -150,7 +144,7 @@ final class PassedValues extends RelHomogeneousShuttle {
         columns.add(value);
         names.add("$outer" + names.size());
       }
-      return LogicalProject.create(input, List.of(), columns, names, Set.of());
+      return Plans.project(input, columns, names);
     }
 
     RexNode changed(RexNode expression) {
@@ -175,37 +169,24 @@ final class PassedValues extends RelHomogeneousShuttle {
 
   /** Changes what subqueries, at any depth, read of the rows around them. */
   static RexShuttle inSubqueries(Function<RexFieldAccess, RexNode> change) {
-    RexShuttle inside =
-        new RexShuttle() {
-          @Override
-          public RexNode visitFieldAccess(RexFieldAccess access) {
-            return access.getReferenceExpr() instanceof RexCorrelVariable
-                ? change.apply(access)
-                : super.visitFieldAccess(access);
-          }
+    return Rewrites.subqueryPlans(plan -> Rewrites.everywhere(plan, atAnyDepth(change)));
+  }
 
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subquery) {
-            RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-            return visited.clone(everywhere(visited.rel, this));
-          }
-        };
+  /** The same for an expression and its subqueries. */
+  static RexShuttle atAnyDepth(Function<RexFieldAccess, RexNode> change) {
     return new RexShuttle() {
+      @Override
+      public RexNode visitFieldAccess(RexFieldAccess access) {
+        return access.getReferenceExpr() instanceof RexCorrelVariable
+            ? change.apply(access)
+            : super.visitFieldAccess(access);
+      }
+
       @Override
       public RexNode visitSubQuery(RexSubQuery subquery) {
         RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-        return visited.clone(everywhere(visited.rel, inside));
+        return visited.clone(Rewrites.everywhere(visited.rel, this));
       }
     };
-  }
-
-  private static RelNode everywhere(RelNode plan, RexShuttle expressions) {
-    return plan.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode other) {
-            return super.visit(other).accept(expressions);
-          }
-        });
   }
 }

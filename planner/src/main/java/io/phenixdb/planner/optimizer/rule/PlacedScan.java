@@ -1,6 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
-import org.apache.calcite.rel.RelHomogeneousShuttle;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.core.TableScan;
@@ -30,30 +30,12 @@ final class PlacedScan extends TableScan {
   /** The plan with every scan in a place of its own. */
   static RelNode placed(RelNode plan) {
     int[] places = new int[1];
-    return plan.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(RelNode node) {
-            return node instanceof TableScan scan
-                ? new PlacedScan(scan, places[0]++)
-                : super.visit(node);
-          }
-
-          @Override
-          public RelNode visit(TableScan scan) {
-            return new PlacedScan(scan, places[0]++);
-          }
-        });
+    return Rewrites.bottomUp(
+        plan, rel -> rel instanceof TableScan scan ? new PlacedScan(scan, places[0]++) : rel);
   }
 
   /** The plan with the scans as they were. */
   static RelNode replaced(RelNode plan) {
-    return plan.accept(
-        new RelHomogeneousShuttle() {
-          @Override
-          public RelNode visit(TableScan scan) {
-            return scan instanceof PlacedScan placed ? placed.scan : scan;
-          }
-        });
+    return Rewrites.bottomUp(plan, rel -> rel instanceof PlacedScan placed ? placed.scan : rel);
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,6 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -191,13 +191,7 @@ final class RowMembership extends RelHomogeneousShuttle {
     private RexNode exists(RexNode node, UnaryOperator<RexNode> test) {
       RexSubQuery subquery = (RexSubQuery) node;
       RexNode row = builder.makeCorrel(input.getRowType(), variable);
-      RexShuttle outward =
-          new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef reference) {
-              return builder.makeFieldAccess(row, reference.getIndex());
-            }
-          };
+      RexShuttle outward = Rewrites.substituted(field -> builder.makeFieldAccess(row, field));
       List<RexNode> equalities = new ArrayList<>();
       for (int i = 0; i < subquery.getOperands().size(); i++) {
         equalities.add(

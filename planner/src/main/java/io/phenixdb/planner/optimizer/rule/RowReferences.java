@@ -1,13 +1,10 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.Set;
 import java.util.function.IntFunction;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexCorrelVariable;
-import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -57,31 +54,12 @@ final class RowReferences extends RexShuttle {
   @Override
   public RexNode visitSubQuery(RexSubQuery subquery) {
     RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-    return visited.clone(visited.rel.accept(new Subquery()));
-  }
-
-  /** The operators of a subquery, whose own input references stay. */
-  private final class Subquery extends RelHomogeneousShuttle {
-    private final RexShuttle expressions =
-        new RexShuttle() {
-          @Override
-          public RexNode visitFieldAccess(RexFieldAccess access) {
-            return access.getReferenceExpr() instanceof RexCorrelVariable variable
-                    && variables.contains(variable.id)
-                ? inSubqueries.apply(access.getField().getIndex())
-                : super.visitFieldAccess(access);
-          }
-
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subquery) {
-            RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
-            return visited.clone(visited.rel.accept(Subquery.this));
-          }
-        };
-
-    @Override
-    public RelNode visit(RelNode other) {
-      return super.visit(other).accept(expressions);
-    }
+    return visited.clone(
+        Rewrites.everywhere(
+            visited.rel,
+            PassedValues.atAnyDepth(access ->
+                variables.contains(PassedValues.variable(access))
+                    ? inSubqueries.apply(access.getField().getIndex())
+                    : access)));
   }
 }

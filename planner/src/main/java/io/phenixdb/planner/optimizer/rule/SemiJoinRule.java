@@ -1,9 +1,9 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
@@ -12,7 +12,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -76,14 +75,12 @@ final class SemiJoinRule extends RelOptRule {
     }
     for (Existence existence : existences) {
       joined =
-          LogicalJoin.create(
+          Plans.join(
               joined,
+              existence.negated() ? JoinRelType.ANTI : JoinRelType.SEMI,
               existence.rows(),
-              List.of(),
               simplify.simplifyUnknownAsFalse(
-                  RexUtil.composeConjunction(builder, existence.conditions())),
-              Set.of(),
-              existence.negated() ? JoinRelType.ANTI : JoinRelType.SEMI);
+                  RexUtil.composeConjunction(builder, existence.conditions())));
     }
     if (!withSubqueries.isEmpty()) {
       joined =

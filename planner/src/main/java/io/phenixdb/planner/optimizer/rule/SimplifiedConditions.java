@@ -1,13 +1,12 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import java.util.List;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSimplify;
@@ -27,28 +26,7 @@ final class SimplifiedConditions extends RelHomogeneousShuttle {
 
   @Override
   public RelNode visit(RelNode other) {
-    RelNode rel = super.visit(other);
-    return switch (rel) {
-      case Filter filter -> {
-        RexNode condition = simplified(filter.getCondition(), filter);
-        yield condition.equals(filter.getCondition())
-            ? filter
-            : filter.copy(filter.getTraitSet(), filter.getInput(), condition);
-      }
-      case Join join -> {
-        RexNode condition = simplified(join.getCondition(), join);
-        yield condition.equals(join.getCondition())
-            ? join
-            : join.copy(
-                join.getTraitSet(),
-                condition,
-                join.getLeft(),
-                join.getRight(),
-                join.getJoinType(),
-                join.isSemiJoinDone());
-      }
-      default -> rel;
-    };
+    return Plans.withCondition(super.visit(other), each -> simplified(each, other));
   }
 
   private static RexNode simplified(RexNode condition, RelNode rel) {

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
-import io.phenixdb.planner.logical.convention.Inputs;
+import io.phenixdb.planner.logical.convention.Plans;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -50,6 +50,6 @@ final class TreeRewriter {
       inputs.add(rewritten(input));
       same &= inputs.getLast() == input;
     }
-    return same ? rel : Inputs.replaced(rel, inputs);
+    return same ? rel : Plans.replaced(rel, inputs);
   }
 }

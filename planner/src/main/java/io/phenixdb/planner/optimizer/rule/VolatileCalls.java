@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.operator.TypedOperator;
 import io.phenixdb.planner.logical.operator.VolatileOperator;
@@ -35,21 +36,12 @@ final class VolatileCalls extends RexShuttle {
   /** One operator with its volatile calls hidden. */
   static RelNode hidden(RelNode rel) {
     VolatileCalls calls = new VolatileCalls((ExpressionBuilder) rel.getCluster().getRexBuilder());
-    return switch (rel) {
-      case Filter filter when !RexUtil.isDeterministic(filter.getCondition()) ->
-          filter.copy(
-              filter.getTraitSet(), filter.getInput(), calls.condition(filter.getCondition()));
-      case LogicalJoin join when !RexUtil.isDeterministic(join.getCondition()) ->
-          join.copy(
-              join.getTraitSet(),
-              calls.condition(join.getCondition()),
-              join.getLeft(),
-              join.getRight(),
-              join.getJoinType(),
-              join.isSemiJoinDone());
-      case Project project -> project.accept(calls);
-      default -> rel;
-    };
+    return rel instanceof Project
+        ? rel.accept(calls)
+        : rel instanceof Filter || rel instanceof LogicalJoin
+            ? Plans.withCondition(
+                rel, each -> RexUtil.isDeterministic(each) ? each : calls.condition(each))
+            : rel;
   }
 
   private RexNode condition(RexNode condition) {

@@ -1,10 +1,11 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -15,7 +16,6 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -23,7 +23,6 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -138,15 +137,13 @@ final class WantedGroups extends RelHomogeneousShuttle {
   private static RelNode reducedPartitions(
       Project project, RelNode wanting, List<Equality> equalities) {
     List<Equality> keys = new ArrayList<>(equalities);
-    new RexVisitorImpl<Boolean>(true) {
-      @Override
-      public Boolean visitOver(RexOver over) {
-        return keys.removeIf(key ->
-            !over.getWindow()
-                .partitionKeys
-                .contains(RexInputRef.of(key.wanted(), project.getInput().getRowType())));
-      }
-    }.visitEach(project.getProjects());
+    for (RexOver over : Rewrites.windows(project.getProjects())) {
+      keys.removeIf(key ->
+          !over.getWindow()
+              .partitionKeys
+              .contains(RexInputRef.of(key.wanted(), project.getInput().getRowType())));
+    }
+
     return withSemiJoin(project, wanting, keys);
   }
 
@@ -220,13 +217,8 @@ final class WantedGroups extends RelHomogeneousShuttle {
               builder.makeInputRef(input, fields.get(i)),
               RexUtil.shift(builder.makeInputRef(source.rel(), source.fields().get(i)), width)));
     }
-    return LogicalJoin.create(
-        input,
-        source.rel(),
-        List.of(),
-        RexUtil.composeConjunction(builder, conditions),
-        Set.of(),
-        JoinRelType.SEMI);
+    return Plans.join(
+        input, JoinRelType.SEMI, source.rel(), RexUtil.composeConjunction(builder, conditions));
   }
 
   /** Rows that have all wanted keys in some fields, perhaps others too. */

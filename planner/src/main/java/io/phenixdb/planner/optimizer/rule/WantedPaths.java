@@ -1,21 +1,19 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.pgm.PathExpandRel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -83,33 +81,21 @@ final class WantedPaths extends RelHomogeneousShuttle {
     RelNode wanted =
         inner
             ? lookedUp(starts, wanting, condition)
-            : LogicalJoin.create(starts, wanting, List.of(), condition, Set.of(), JoinRelType.SEMI);
-    return LogicalProject.create(
-        paths.copy(paths.getTraitSet(), List.of(wanted)),
-        List.of(),
-        inner ? fields : ofPaths,
-        join.getRowType().getFieldNames(),
-        Set.of());
+            : Plans.join(starts, JoinRelType.SEMI, wanting, condition);
+    return Plans.projectAs(
+        paths.copy(paths.getTraitSet(), List.of(wanted)), inner ? fields : ofPaths, join);
   }
 
   /** The starts beside the rows that want them; these lead, so that the starts can be looked up. */
   private static RelNode lookedUp(RelNode starts, RelNode wanting, RexNode condition) {
     List<RexNode> turned = new ArrayList<>(RexUtil.shift(fields(starts), width(wanting)));
     turned.addAll(fields(wanting));
-    RelNode join =
-        LogicalJoin.create(
-            wanting, starts, List.of(), replaced(condition, turned), Set.of(), JoinRelType.INNER);
-    return LogicalProject.create(join, List.of(), turned, (List<String>) null, Set.of());
+    RelNode join = Plans.join(wanting, JoinRelType.INNER, starts, replaced(condition, turned));
+    return Plans.project(join, turned, null);
   }
 
   private static RexNode replaced(RexNode expression, List<RexNode> fields) {
-    return expression.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return fields.get(reference.getIndex());
-          }
-        });
+    return expression.accept(Rewrites.substituted(fields::get));
   }
 
   private static List<RexNode> fields(RelNode rel) {

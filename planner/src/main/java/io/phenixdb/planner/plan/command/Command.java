@@ -3,7 +3,6 @@ package io.phenixdb.planner.plan.command;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileOptions;
-import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -393,8 +392,4 @@ public sealed interface Command extends PlannedStatement {
       return arguments == null ? List.of() : arguments.parameters();
     }
   }
-
-  /** VECTOR_INDEX_ACCURACY and other administrative calls that need expressions evaluated once. */
-  record Call(String name, List<Expression> arguments, List<DataType> parameters)
-      implements Command {}
 }

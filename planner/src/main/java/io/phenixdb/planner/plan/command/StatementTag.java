@@ -117,7 +117,6 @@ public final class StatementTag {
       case Command.RestoreDatabase ignored -> "RESTORE";
       case Command.Analyze ignored -> "ANALYZE";
       case Command.AnalyzeCompression ignored -> "ANALYZE";
-      case Command.Call ignored -> "CALL";
       case Command.SetConstraints ignored -> "SET CONSTRAINTS";
       case Command.RunProcedure run -> run.tag();
     };

@@ -41,31 +41,8 @@ public final class ColumnPositions {
   /** The expression with each column replaced by an expression of the same type. */
   public static Expression replaced(
       Expression expression, Function<Expression.Column, Expression> value) {
-    return switch (expression) {
-      case Expression.Column column -> value.apply(column);
-      case Expression.Call call ->
-          new Expression.Call(call.function(), replaced(call.arguments(), value), call.type());
-      case Expression.Cast cast ->
-          new Expression.Cast(replaced(cast.operand(), value), cast.type(), cast.safe());
-      case Expression.Case choice ->
-          new Expression.Case(
-              replaced(choice.conditions(), value),
-              replaced(choice.results(), value),
-              replaced(choice.otherwise(), value),
-              choice.type());
-      case Expression.InList in ->
-          new Expression.InList(
-              replaced(in.operand(), value), replaced(in.values(), value), in.negated());
-      case Expression.Constant constant -> constant;
-      case Expression.Parameter parameter -> parameter;
-      case Expression.ScalarSubquery subquery -> subquery;
-      case Expression.ExistsSubquery subquery -> subquery;
-      case Expression.NextValue next -> next;
-    };
-  }
-
-  private static List<Expression> replaced(
-      List<Expression> expressions, Function<Expression.Column, Expression> value) {
-    return expressions.stream().map(expression -> replaced(expression, value)).toList();
+    return expression instanceof Expression.Column column
+        ? value.apply(column)
+        : Operands.replaced(expression, operand -> replaced(operand, value));
   }
 }

@@ -3,7 +3,6 @@ package io.phenixdb.planner.plan.physical;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,20 +82,8 @@ public final class Effects {
     return switch (expression) {
       case null -> false;
       case Expression.NextValue next -> sequences;
-      case Expression.Call call ->
-          counts.test(call.function())
-              || call.arguments().stream().anyMatch(part -> of(part, counts, sequences));
-      case Expression.Cast cast -> of(cast.operand(), counts, sequences);
-      case Expression.Case choice ->
-          Stream.of(choice.conditions(), choice.results(), List.of(choice.otherwise()))
-              .flatMap(List::stream)
-              .anyMatch(part -> of(part, counts, sequences));
-      case Expression.InList list -> of(list.operand(), counts, sequences);
-      case Expression.Column column -> false;
-      case Expression.Constant constant -> false;
-      case Expression.Parameter parameter -> false;
-      case Expression.ScalarSubquery subquery -> false; // its plan is looked at by itself
-      case Expression.ExistsSubquery subquery -> false;
+      case Expression.Call call when counts.test(call.function()) -> true;
+      default -> Operands.of(expression).stream().anyMatch(part -> of(part, counts, sequences));
     };
   }
 }

@@ -26,11 +26,7 @@ public final class Immutability {
     return switch (expression) {
       case Expression.Call call -> isImmutable(call) && areImmutable(call.arguments());
       case Expression.Cast cast -> isImmutable(cast) && isImmutable(cast.operand());
-      case Expression.Case choice ->
-          areImmutable(choice.conditions())
-              && areImmutable(choice.results())
-              && isImmutable(choice.otherwise());
-      case Expression.InList list -> isImmutable(list.operand()) && areImmutable(list.values());
+      case Expression.Case _, Expression.InList _ -> areImmutable(Operands.of(expression));
       case Expression.Column column -> true;
       case Expression.Constant constant -> true;
       case Expression.Parameter parameter -> false;

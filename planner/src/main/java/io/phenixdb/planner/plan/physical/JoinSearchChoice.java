@@ -1,7 +1,6 @@
 package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
-import io.phenixdb.planner.plan.physical.JoinSearch.Operands;
 import io.phenixdb.storage.column.type.Layout;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,21 +20,21 @@ record JoinSearchChoice(int leftWidth) {
 
   /** The search for a condition, or null if all pairs have to be compared. */
   @Nullable JoinSearch of(Expression condition) {
-    List<Expression> conjuncts = terms(LogicOperator.AND, condition);
+    List<Expression> conjuncts = Operands.terms(LogicOperator.AND, condition);
     for (Expression conjunct : conjuncts) {
-      if (anyKey(terms(LogicOperator.OR, conjunct)) instanceof JoinSearch search) {
+      if (anyKey(Operands.terms(LogicOperator.OR, conjunct)) instanceof JoinSearch search) {
         return search;
       }
     }
-    Operands start = first(conjuncts, conjunct -> bound(conjunct, true));
-    Operands end = first(conjuncts, conjunct -> bound(conjunct, false));
+    JoinSearch.Operands start = first(conjuncts, conjunct -> bound(conjunct, true));
+    JoinSearch.Operands end = first(conjuncts, conjunct -> bound(conjunct, false));
     return start == null || end == null ? null : new JoinSearch.Range(start, end);
   }
 
   private @Nullable JoinSearch anyKey(List<Expression> disjuncts) {
-    Set<Operands> keys = new LinkedHashSet<>();
+    Set<JoinSearch.Operands> keys = new LinkedHashSet<>();
     for (Expression disjunct : disjuncts) {
-      Operands key = first(terms(LogicOperator.AND, disjunct), this::equality);
+      JoinSearch.Operands key = first(Operands.terms(LogicOperator.AND, disjunct), this::equality);
       if (key == null) {
         return null;
       }
@@ -44,17 +43,19 @@ record JoinSearchChoice(int leftWidth) {
     return keys.size() > MAX_KEYS ? null : new JoinSearch.AnyKey(List.copyOf(keys));
   }
 
-  private @Nullable Operands equality(Expression condition) {
+  private JoinSearch.@Nullable Operands equality(Expression condition) {
     if (!(condition instanceof Expression.Call call) || call.function() != LogicOperator.EQUAL) {
       return null;
     }
     Expression first = call.arguments().getFirst();
     Expression second = call.arguments().getLast();
-    return operands(first, second) instanceof Operands key ? key : operands(second, first);
+    return operands(first, second) instanceof JoinSearch.Operands key
+        ? key
+        : operands(second, first);
   }
 
   /** The operands of an inequality whose right value is the smaller one, or the larger one. */
-  private @Nullable Operands bound(Expression condition, boolean rightIsSmaller) {
+  private JoinSearch.@Nullable Operands bound(Expression condition, boolean rightIsSmaller) {
     if (!(condition instanceof Expression.Call call)) {
       return null;
     }
@@ -77,13 +78,13 @@ record JoinSearchChoice(int leftWidth) {
   }
 
   /** Null unless each value reads only its own side and can be computed twice. */
-  private @Nullable Operands operands(Expression left, Expression right) {
+  private JoinSearch.@Nullable Operands operands(Expression left, Expression right) {
     boolean fits =
         left.type().equals(right.type())
             && reads(left, column -> column < leftWidth)
             && reads(right, column -> column >= leftWidth);
     return fits
-        ? new Operands(left, ColumnPositions.moved(right, column -> column - leftWidth))
+        ? new JoinSearch.Operands(left, ColumnPositions.moved(right, column -> column - leftWidth))
         : null;
   }
 
@@ -94,20 +95,13 @@ record JoinSearchChoice(int leftWidth) {
         && RepeatedParts.isRepeatable(value);
   }
 
-  private static @Nullable Operands first(
-      List<Expression> conditions, Function<Expression, @Nullable Operands> reading) {
+  private static JoinSearch.@Nullable Operands first(
+      List<Expression> conditions, Function<Expression, JoinSearch.@Nullable Operands> reading) {
     for (Expression condition : conditions) {
-      if (reading.apply(condition) instanceof Operands found) {
+      if (reading.apply(condition) instanceof JoinSearch.Operands found) {
         return found;
       }
     }
     return null;
-  }
-
-  /** The operands of nested ANDs or ORs; the condition itself if it is neither. */
-  private static List<Expression> terms(LogicOperator connective, Expression condition) {
-    return condition instanceof Expression.Call call && call.function() == connective
-        ? call.arguments().stream().flatMap(each -> terms(connective, each).stream()).toList()
-        : List.of(condition);
   }
 }

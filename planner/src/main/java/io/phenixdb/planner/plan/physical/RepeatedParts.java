@@ -44,11 +44,6 @@ public final class RepeatedParts {
     return parts;
   }
 
-  /** Whether nothing is repeated. */
-  public boolean isEmpty() {
-    return firsts.isEmpty();
-  }
-
   /** The first place of a repeated part, itself for that one; null for any other. */
   public @Nullable PhysicalPlan first(PhysicalPlan part) {
     return firsts.get(part);
@@ -127,20 +122,8 @@ public final class RepeatedParts {
     return switch (expression) {
       case null -> true;
       case Expression.NextValue next -> false;
-      case Expression.Call call ->
-          call.function().isSteadyFor(Stability.ROW)
-              && call.arguments().stream().allMatch(RepeatedParts::isRepeatable);
-      case Expression.Cast cast -> isRepeatable(cast.operand());
-      case Expression.Case choice ->
-          choice.conditions().stream().allMatch(RepeatedParts::isRepeatable)
-              && choice.results().stream().allMatch(RepeatedParts::isRepeatable)
-              && isRepeatable(choice.otherwise());
-      case Expression.InList list -> isRepeatable(list.operand());
-      case Expression.Column column -> true;
-      case Expression.Constant constant -> true;
-      case Expression.Parameter parameter -> true;
-      case Expression.ScalarSubquery subquery -> true; // its plan is looked at by itself
-      case Expression.ExistsSubquery subquery -> true;
+      case Expression.Call call when !call.function().isSteadyFor(Stability.ROW) -> false;
+      default -> Operands.of(expression).stream().allMatch(RepeatedParts::isRepeatable);
     };
   }
 }

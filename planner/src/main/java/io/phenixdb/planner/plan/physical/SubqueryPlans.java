@@ -96,21 +96,7 @@ public final class SubqueryPlans {
       case null -> {}
       case Expression.ScalarSubquery subquery -> found.add(subquery.plan());
       case Expression.ExistsSubquery subquery -> found.add(subquery.plan());
-      case Expression.Call call -> call.arguments().forEach(this::visit);
-      case Expression.Cast cast -> visit(cast.operand());
-      case Expression.Case branches -> {
-        branches.conditions().forEach(this::visit);
-        branches.results().forEach(this::visit);
-        visit(branches.otherwise());
-      }
-      case Expression.InList list -> {
-        visit(list.operand());
-        list.values().forEach(this::visit);
-      }
-      case Expression.Column column -> {}
-      case Expression.Constant constant -> {}
-      case Expression.Parameter parameter -> {}
-      case Expression.NextValue next -> {}
+      default -> Operands.of(expression).forEach(this::visit);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -23,9 +23,6 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,17 +86,10 @@ public final class PostgresText {
       aliases.add(ItemNames.of(item));
       parts.add(SqlUtil.stripAs(item));
     }
-    boolean[] found = {false};
-    Trees.list(parts.stream().flatMap(Stream::ofNullable).toList())
-        .accept(
-            new SqlBasicVisitor<@Nullable Void>() {
-              @Override
-              public @Nullable Void visit(SqlIdentifier name) {
-                found[0] |= name.isSimple() && aliases.contains(name.getSimple());
-                return null;
-              }
-            });
-    return found[0];
+    return parts.stream()
+        .flatMap(Stream::ofNullable)
+        .flatMap(part -> Calls.names(part).stream())
+        .anyMatch(name -> name.isSimple() && aliases.contains(name.getSimple()));
   }
 
   /** The names that a query's own text gives its columns; empty where it leaves one open. */
@@ -128,15 +118,7 @@ public final class PostgresText {
 
   /** {@code SELECT * FROM (query) AS named (columns)}. */
   private static SqlNode named(SqlNode query, List<String> columns) {
-    SqlParserPos position = query.getParserPosition();
-    List<SqlNode> operands = new ArrayList<>(List.of(query, new SqlIdentifier("named", position)));
-    SqlNodeList items = new SqlNodeList(position);
-    for (String column : columns) {
-      SqlIdentifier name = new SqlIdentifier(column, position);
-      operands.add(name);
-      items.add(name);
-    }
-    return Selects.of(position, items, SqlStdOperatorTable.AS.createCall(position, operands), null);
+    return Selects.of(Trees.names(columns), Trees.as(query, "named", columns), null);
   }
 
   /** An expression, or several with commas: a default, a condition, the keys of an index. */

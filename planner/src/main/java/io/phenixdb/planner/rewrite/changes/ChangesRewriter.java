@@ -6,10 +6,12 @@ import static io.phenixdb.planner.syntax.Trees.text;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.TableFunctionRule;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -22,14 +24,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves {@code TABLE(CHANGES('t', name => value, ...))} in FROM. Stateless. */
@@ -48,33 +49,8 @@ public final class ChangesRewriter {
    *     arguments, 22023 for a table name that is no string literal
    */
   public static SqlNode rewrite(SqlNode root, PlanningContext context) {
-    if (!isUsed(root)) {
-      return root;
-    }
-    CatalogNames names = new CatalogNames(context);
-    SqlNode result =
-        root.accept(
-            new SqlShuttle() {
-              @Override
-              public @Nullable SqlNode visit(SqlCall call) {
-                SqlCall changes = changes(call);
-                return changes == null ? super.visit(call) : resolve(changes, names, context);
-              }
-            });
-    return result == null ? root : result;
-  }
-
-  private static boolean isUsed(SqlNode root) {
-    boolean[] found = {false};
-    root.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= changes(call) != null;
-            return found[0] ? null : super.visit(call);
-          }
-        });
-    return found[0];
+    return Calls.withFunctions(
+        root, ChangesRewriter::changes, call -> resolve(call, new CatalogNames(context), context));
   }
 
   /** The call of CHANGES in {@code TABLE(CHANGES(...))}, or null. */
@@ -168,5 +144,10 @@ public final class ChangesRewriter {
         SqlState.UNDEFINED_FUNCTION,
         "CHANGES takes a table, then by name SINCE, AFTER or CONSUMER, WAIT, MAX_ROWS and CHILDREN",
         "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
+  }
+
+  /** The rule that gives the changes of a table their operator. */
+  public static RelOptRule rule() {
+    return new TableFunctionRule<>(ChangesFunction.class, ChangesRel::new);
   }
 }

@@ -10,7 +10,6 @@ import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -84,7 +83,7 @@ final class ComparisonPlanner {
   }
 
   private static ColumnDefinition column(int position, String name, DataType type) {
-    return new ColumnDefinition(position + 1, name, type, true, null, IdentityKind.NONE, 0, null);
+    return new ColumnDefinition(position + 1, name, type, true);
   }
 
   /** Puts columns in the place of what a condition reads of elements. */

@@ -17,6 +17,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ final class GraphQuery {
   /** Finds errors in expressions even where no binding would rewrite them. */
   private void checkExpressions(GraphPattern pattern, StepPlanner steps) {
     PatternExpressions check = new PatternExpressions(pattern, tables, null, steps);
-    graphTable.columns().forEach(column -> check.rewrite(expression(column)));
+    graphTable.columns().forEach(column -> check.rewrite(SqlUtil.stripAs(column)));
     SqlNode where = graphTable.where();
     if (where != null) {
       check.rewrite(where);
@@ -132,7 +133,7 @@ final class GraphQuery {
       SqlNode node = graphTable.columns().get(i);
       columns.add(
           new Names(node.getParserPosition())
-              .as(expressions.rewrite(expression(node)), aliases.get(i)));
+              .as(expressions.rewrite(SqlUtil.stripAs(node)), aliases.get(i)));
     }
     return new SqlNodeList(columns, position());
   }
@@ -140,10 +141,6 @@ final class GraphQuery {
   private SqlNode select(SqlNodeList columns, SqlNode from, @Nullable SqlNode where) {
     return new SqlSelect(
         position(), null, columns, from, where, null, null, null, null, null, null, null, null);
-  }
-
-  private static SqlNode expression(SqlNode column) {
-    return column.getKind() == SqlKind.AS ? ((SqlCall) column).operand(0) : column;
   }
 
   /** The columns' names: written, or the property's, or the function's. */

@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
@@ -48,16 +48,8 @@ public final class GraphTableRewriter {
   }
 
   private static boolean hasGraphSyntax(SqlNode root) {
-    boolean[] found = {false};
-    root.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= call instanceof GraphTable || call.getKind() == SqlKind.COLLECTION_TABLE;
-            return found[0] ? null : super.visit(call);
-          }
-        });
-    return found[0];
+    return Calls.anyIn(
+        root, call -> call instanceof GraphTable || call.getKind() == SqlKind.COLLECTION_TABLE);
   }
 
   private static final class Shuttle extends SqlShuttle {

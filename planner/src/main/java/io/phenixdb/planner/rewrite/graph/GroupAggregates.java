@@ -8,6 +8,7 @@ import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathOutput.Place;
 import io.phenixdb.planner.plan.physical.PathSpecification.Step;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -22,7 +23,6 @@ import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelectKeyword;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates over group variables, as in {@code SUM(e.w)}. */
@@ -159,17 +159,12 @@ final class GroupAggregates {
 
   private Set<ElementVariable> groups(SqlNode argument) {
     Set<ElementVariable> groups = new HashSet<>();
-    argument.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            ElementVariable element = pattern.element(id.names.getFirst());
-            if (element != null && element.group) {
-              groups.add(element);
-            }
-            return null;
-          }
-        });
+    for (SqlIdentifier id : Calls.names(argument)) {
+      ElementVariable element = pattern.element(id.names.getFirst());
+      if (element != null && element.group) {
+        groups.add(element);
+      }
+    }
     return groups;
   }
 }

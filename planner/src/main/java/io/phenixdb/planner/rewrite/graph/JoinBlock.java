@@ -6,6 +6,7 @@ import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.rewrite.graph.PatternLink.PathSearching;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -16,11 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -332,13 +330,7 @@ final class JoinBlock {
     }
     boolean cross = on.isEmpty();
     from =
-        new SqlJoin(
-            position,
-            from,
-            SqlLiteral.createBoolean(false, position),
-            (cross ? JoinType.CROSS : JoinType.INNER).symbol(position),
-            item,
-            (cross ? JoinConditionType.NONE : JoinConditionType.ON).symbol(position),
-            cross ? null : names.and(on));
+        SelectBuilder.joined(
+            from, cross ? JoinType.CROSS : JoinType.INNER, item, cross ? null : names.and(on));
   }
 }

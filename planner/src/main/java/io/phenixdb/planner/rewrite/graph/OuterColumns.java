@@ -3,10 +3,10 @@ package io.phenixdb.planner.rewrite.graph;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
@@ -17,7 +17,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,23 +72,9 @@ record OuterColumns(List<SqlNode> froms, List<SqlNodeList> named, QueryPlanning 
    * @param isVariable whether a name is one of the pattern
    */
   static List<SqlIdentifier> in(SqlNode expression, Predicate<String> isVariable) {
-    List<SqlIdentifier> found = new ArrayList<>();
-    expression.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            return isQuery(call) ? null : super.visit(call);
-          }
-
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            if (id.names.size() > 1 && !isVariable.test(id.names.getFirst())) {
-              found.add(id);
-            }
-            return null;
-          }
-        });
-    return found;
+    return Calls.find(expression, SqlIdentifier.class, call -> !isQuery(call)).stream()
+        .filter(id -> id.names.size() > 1 && !isVariable.test(id.names.getFirst()))
+        .toList();
   }
 
   /** Whether a call is a query. */

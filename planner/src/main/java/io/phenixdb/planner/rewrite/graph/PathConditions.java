@@ -2,6 +2,7 @@ package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.parser.graph.PathPrefix;
 import io.phenixdb.planner.rewrite.graph.PathShape.Comparison;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -13,8 +14,6 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions inside a path: those on one element stay with it, those on several become
@@ -159,16 +158,7 @@ final class PathConditions {
   }
 
   private static boolean mayFail(SqlNode condition) {
-    boolean[] found = {false};
-    condition.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= !HARMLESS.contains(call.getKind());
-            return super.visit(call);
-          }
-        });
-    return found[0];
+    return Calls.anyIn(condition, call -> !HARMLESS.contains(call.getKind()));
   }
 
   /** Whether a condition reads columns of an outer table. */
@@ -179,17 +169,12 @@ final class PathConditions {
   /** The elements read so far that a condition names. */
   Set<ElementVariable> variables(SqlNode condition) {
     Set<ElementVariable> variables = new LinkedHashSet<>();
-    condition.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            ElementVariable element = reader.known(id.names.getFirst());
-            if (element != null) {
-              variables.add(element);
-            }
-            return null;
-          }
-        });
+    for (SqlIdentifier id : Calls.names(condition)) {
+      ElementVariable element = reader.known(id.names.getFirst());
+      if (element != null) {
+        variables.add(element);
+      }
+    }
     return variables;
   }
 

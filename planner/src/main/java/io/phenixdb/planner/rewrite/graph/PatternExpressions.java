@@ -2,6 +2,7 @@ package io.phenixdb.planner.rewrite.graph;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -154,19 +155,11 @@ final class PatternExpressions extends SqlShuttle {
     if (expression == null) {
       return new Names(id.getParserPosition()).column(element.name, table, property.column());
     }
+    Names names = new Names(id.getParserPosition());
     return StoredExpression.of(
         table.id(),
         expression,
-        tree ->
-            requireNonNull(
-                tree.accept(
-                    new SqlShuttle() {
-                      @Override
-                      public SqlNode visit(SqlIdentifier column) {
-                        return new Names(id.getParserPosition())
-                            .name(element.name, column.names.getLast());
-                      }
-                    })));
+        tree -> Calls.withNames(tree, column -> names.name(element.name, column.names.getLast())));
   }
 
   /** The type of a property in a table that has it; 42703 when none with fitting labels does. */

@@ -5,16 +5,17 @@ import io.phenixdb.parser.graph.NodePattern;
 import io.phenixdb.parser.graph.PathGroup;
 import io.phenixdb.parser.graph.PathPrefix;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,16 +89,7 @@ final class PatternGroups {
 
   /** What an expression, or the conditions of a part, may name. */
   static Set<String> names(SqlNode part) {
-    Set<String> names = new HashSet<>();
-    part.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            names.add(id.names.getFirst());
-            return null;
-          }
-        });
-    return names;
+    return Calls.names(part).stream().map(id -> id.names.getFirst()).collect(Collectors.toSet());
   }
 
   /** A group of one edge between plain vertices is that edge, quantified. */

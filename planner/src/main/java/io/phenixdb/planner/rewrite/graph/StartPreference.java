@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,17 +90,8 @@ final class StartPreference {
   }
 
   private Set<String> variables(SqlNode node) {
-    Set<String> found = new HashSet<>();
-    node.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlIdentifier id) {
-            if (pattern.isVariable(id.names.getFirst())) {
-              found.add(id.names.getFirst());
-            }
-            return null;
-          }
-        });
-    return found;
+    return PatternGroups.names(node).stream()
+        .filter(pattern::isVariable)
+        .collect(Collectors.toSet());
   }
 }

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.syntax.Trees;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -21,7 +21,7 @@ public abstract class TableOperator extends SqlFunction {
   /** An operator of a name that validation shows. */
   protected TableOperator(String name) {
     super(
-        new SqlIdentifier(name, SqlParserPos.ZERO),
+        Trees.name(name),
         ReturnTypes.CURSOR,
         null,
         OperandTypes.VARIADIC,

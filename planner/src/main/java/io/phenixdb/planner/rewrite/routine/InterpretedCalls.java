@@ -24,11 +24,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -139,22 +137,19 @@ public final class InterpretedCalls {
     for (DeclaredType.Field field : fields) {
       SqlNode position = SqlLiteral.createExactNumeric(Integer.toString(items.size()), NOWHERE);
       SqlNode text =
-          FunctionOperator.FIELD_TEXT.createCall(
-              NOWHERE, new SqlIdentifier(List.of(ROW, ROW), NOWHERE), position);
+          FunctionOperator.FIELD_TEXT.createCall(NOWHERE, Trees.name(ROW, ROW), position);
       items.add(named(Trees.cast(text, field.type()), field.name()));
     }
     SqlNode packed =
         call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
     SqlNode from = named(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, ROW);
-    return Selects.of(NOWHERE, new SqlNodeList(items, NOWHERE), from, null);
+    return Selects.of(items, from, null);
   }
 
   private static SqlNode named(SqlNode node, String... names) {
     return SqlStdOperatorTable.AS.createCall(
         NOWHERE,
-        Stream.concat(
-                Stream.of(node), Stream.of(names).map(name -> new SqlIdentifier(name, NOWHERE)))
-            .toList());
+        Stream.concat(Stream.of(node), Stream.of(names).map(name -> Trees.name(name))).toList());
   }
 
   private DeclaredType result(FunctionDefinition function, SqlCall call) {

@@ -8,6 +8,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -46,7 +47,7 @@ public final class RoutineTypes {
       return uncollated(text);
     }
     DataType type = scalar(written.type());
-    SqlIdentifier name = new SqlIdentifier(written.collation(), SqlParserPos.ZERO);
+    SqlIdentifier name = Trees.name(written.collation());
     return new DeclaredType.Scalar(
         Collation.apply(new CatalogNames(context).collation(name, type), type));
   }

@@ -3,11 +3,14 @@ package io.phenixdb.planner.rewrite.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
@@ -59,24 +62,20 @@ public final class RowVariables extends SqlShuttle {
   /** The condition of a trigger with the columns of its table in the place of NEW and OLD. */
   public static SqlNode withFields(SqlNode condition, TableDefinition table) {
     DeclaredType.Row type = DeclaredType.Row.of(table);
-    SqlShuttle rows =
-        new SqlShuttle() {
-          @Override
-          public SqlNode visit(SqlIdentifier name) {
-            String first = name.names.getFirst();
-            if (!(name.isSimple() || name.isStar()) || !(first.equals(NEW) || first.equals(OLD))) {
-              return name;
-            }
-            return row(
-                type,
-                name.isStar(),
-                type.fields().stream()
-                    .<SqlNode>map(
-                        field -> new SqlIdentifier(List.of(first, field.name()), SqlParserPos.ZERO))
-                    .toList());
+    Function<SqlIdentifier, SqlNode> rows =
+        name -> {
+          String first = name.names.getFirst();
+          if (!(name.isSimple() || name.isStar()) || !(first.equals(NEW) || first.equals(OLD))) {
+            return name;
           }
+          return row(
+              type,
+              name.isStar(),
+              type.fields().stream()
+                  .<SqlNode>map(field -> Trees.name(first, field.name()))
+                  .toList());
         };
-    return new RowVariables().in(requireNonNull(condition.accept(rows)));
+    return new RowVariables().in(Calls.withNames(condition, rows));
   }
 
   /** A tree with fields in the place of rows. */

@@ -36,7 +36,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * The queries that read and refresh one continuous aggregate. Confined to one thread.
@@ -69,7 +68,7 @@ public final class AggregateQueries {
 
     /** Its full name. */
     public SqlIdentifier identifier(TableDefinition view) {
-      return new SqlIdentifier(List.of(SCHEMA, name(view)), SqlParserPos.ZERO);
+      return Trees.name(SCHEMA, name(view));
     }
   }
 

@@ -33,7 +33,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
@@ -185,10 +184,6 @@ public final class AggregateQuery {
     return select.getSelectList().stream().map(item -> SqlUtil.stripAs(item)).toList();
   }
 
-  List<Input> inputs() {
-    return inputs;
-  }
-
   /** The tables in FROM. */
   public List<TableDefinition> tables() {
     return inputs.stream().map(Input::table).toList();
@@ -270,25 +265,14 @@ public final class AggregateQuery {
 
   /** The query over what is stored of the continuous aggregates that it reads. */
   public SqlNode overStoredRows() {
-    return Objects.requireNonNull(
-        select.accept(
-            new TableNameShuttle() {
-              @Override
-              protected SqlIdentifier renamed(SqlIdentifier name) {
-                TableDefinition table =
-                    catalog.table(new QualifiedName(name.names.get(0), name.names.get(1)));
-                return table == null || table.continuous() == null
-                    ? name
-                    : AggregateQueries.Part.STORED.identifier(table);
-              }
-
-              @Override
-              protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
-                return SqlStdOperatorTable.AS.createCall(
-                    SqlParserPos.ZERO,
-                    table,
-                    new SqlIdentifier(name.names.getLast(), SqlParserPos.ZERO));
-              }
-            }));
+    return TableNameShuttle.redirected(
+        select,
+        name -> {
+          TableDefinition table =
+              catalog.table(new QualifiedName(name.names.get(0), name.names.get(1)));
+          return table == null || table.continuous() == null
+              ? name
+              : AggregateQueries.Part.STORED.identifier(table);
+        });
   }
 }

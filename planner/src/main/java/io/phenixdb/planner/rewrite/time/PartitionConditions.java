@@ -57,11 +57,6 @@ public final class PartitionConditions {
     }
   }
 
-  /** The key's columns and expressions. */
-  public List<String> key() {
-    return List.copyOf(key);
-  }
-
   /** What each row must satisfy to have a partition on every level; null when all rows do. */
   public @Nullable String ofTable() {
     List<String> all = new ArrayList<>();

@@ -182,7 +182,6 @@ public final class StatementAuthorization {
       case Command.VerifyBackup ignored -> check.requireExternalAccess("read backups");
       case Command.RestoreDatabase ignored -> check.requireExternalAccess("restore a database");
       case Command.AlterSystem ignored -> check.requireSuperuser("change settings of the system");
-      case Command.Call call -> check.requireSuperuser("call " + call.name());
       case Command.Analyze analyze -> {
         TableDefinition table = analyze.table();
         if (table == null) {

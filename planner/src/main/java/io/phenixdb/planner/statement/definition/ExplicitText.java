@@ -64,8 +64,7 @@ final class ExplicitText extends NameWriter {
             && hasStar(tree)
             && !labels.isEmpty()
             && Set.copyOf(labels).size() == labels.size()
-        ? Selects.of(
-            SqlParserPos.ZERO, Trees.list(Trees.names(labels)), Trees.as(tree, "frozen"), null)
+        ? Selects.of(Trees.names(labels), Trees.as(tree, "frozen"), null)
         : tree;
   }
 

@@ -9,6 +9,7 @@ import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
@@ -30,11 +31,9 @@ import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,20 +52,15 @@ public record ResolvedText(
             PhenixParser.depth(tree),
             () -> queries.in(context).resolvedNames(asQuery(text, tree, context, queries)));
     DataType target = text.kind().isView() ? null : text.target(context.catalog());
-    tree.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlLiteral literal) {
-            // Columns of different types may share the text of a default, and so its binding.
-            if (names.literals.get(literal.getParserPosition()) instanceof DataType type
-                && !type.equals(target)) {
-              type.parts()
-                  .filter(part -> part.definedId() != 0)
-                  .forEach(part -> names.use(Reference.to(part.definedId())));
-            }
-            return null;
-          }
-        });
+    for (SqlLiteral literal : Calls.find(tree, SqlLiteral.class, _ -> true)) {
+      // Columns of different types may share the text of a default, and so its binding.
+      if (names.literals.get(literal.getParserPosition()) instanceof DataType type
+          && !type.equals(target)) {
+        type.parts()
+            .filter(part -> part.definedId() != 0)
+            .forEach(part -> names.use(Reference.to(part.definedId())));
+      }
+    }
     return new ResolvedText(text, tree, names, context);
   }
 
@@ -152,10 +146,7 @@ public record ResolvedText(
           .filter(name -> !name.isEmpty())
           .forEach(name -> items.add(Trees.as(value, name)));
     }
-    return items.isEmpty()
-        ? null
-        : Trees.as(
-            Selects.of(SqlParserPos.ZERO, Trees.list(items), null, null), function.name().name());
+    return items.isEmpty() ? null : Trees.as(Selects.of(items, null, null), function.name().name());
   }
 
   private static SqlNode row(TableDefinition table, String alias) {
@@ -165,6 +156,6 @@ public record ResolvedText(
   }
 
   private static SqlNode select(SqlNode item, @Nullable SqlNode from) {
-    return Selects.of(SqlParserPos.ZERO, SqlNodeList.of(Trees.as(item, "value")), from, null);
+    return Selects.of(List.of(Trees.as(item, "value")), from, null);
   }
 }

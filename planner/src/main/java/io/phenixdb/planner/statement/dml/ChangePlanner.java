@@ -11,7 +11,9 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -24,16 +26,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans UPDATE and DELETE: a query for the row ids, and for the new rows or the old ones. */
@@ -203,27 +200,13 @@ final class ChangePlanner {
 
   private static SqlNode from(TargetTable target, Command command, @Nullable SqlNode others) {
     SqlNode rows = target.rows(command);
-    return others == null ? rows : crossJoin(rows, others);
+    return others == null ? rows : SelectBuilder.joined(rows, JoinType.COMMA, others, null);
   }
 
   private Query select(
       List<SqlNode> items, TargetTable target, SqlNode from, @Nullable SqlNode condition) {
-    Query rows =
-        scope.query(
-            Selects.of(
-                SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), from, condition));
+    Query rows = scope.query(Selects.of(items, from, condition));
     return new Query(typed(rows.plan(), 1, target), rows.columns(), rows.parameters());
-  }
-
-  private static SqlNode crossJoin(SqlNode left, SqlNode right) {
-    return new SqlJoin(
-        right.getParserPosition(),
-        left,
-        SqlLiteral.createBoolean(false, SqlParserPos.ZERO),
-        JoinType.COMMA.symbol(SqlParserPos.ZERO),
-        right,
-        JoinConditionType.NONE.symbol(SqlParserPos.ZERO),
-        null);
   }
 
   /** The plan with the table's columns, from {@code first} on, in exactly the table's types. */
@@ -246,14 +229,11 @@ final class ChangePlanner {
   }
 
   static SqlNode rowId(String alias) {
-    return named(
-        new SqlIdentifier(List.of(alias, HiddenColumns.ROW_ID), SqlParserPos.ZERO), "$row");
+    return named(Trees.name(alias, HiddenColumns.ROW_ID), "$row");
   }
 
   static SqlNode column(TargetTable target, int ordinal) {
-    return named(
-        new SqlIdentifier(List.of(target.alias(), target.columnName(ordinal)), SqlParserPos.ZERO),
-        "c" + ordinal);
+    return named(Trees.name(target.alias(), target.columnName(ordinal)), "c" + ordinal);
   }
 
   static SqlNode assigned(TargetTable target, int ordinal, SqlNode value) {
@@ -263,6 +243,6 @@ final class ChangePlanner {
 
   static SqlNode named(SqlNode expression, String name) {
     return SqlStdOperatorTable.AS.createCall(
-        expression.getParserPosition(), expression, new SqlIdentifier(name, SqlParserPos.ZERO));
+        expression.getParserPosition(), expression, Trees.name(name));
   }
 }

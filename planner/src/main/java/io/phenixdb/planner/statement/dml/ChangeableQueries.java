@@ -2,6 +2,9 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.planner.binder.expression.AggregateSyntax;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -10,7 +13,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** Tells queries each of whose rows is one row of a table: views of them can be changed. */
@@ -66,15 +68,14 @@ public final class ChangeableQueries {
         && SetFunctions.has(call.getOperator().getName().toUpperCase(Locale.ROOT))) {
       return "its select list has a function that returns rows";
     }
-    boolean[] found = {false};
-    expression.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= call.getKind() == SqlKind.OVER || AggregateSyntax.isAggregate(call);
-            return call.isA(SqlKind.QUERY) ? null : super.visit(call);
-          }
-        });
-    return found[0] ? "its select list has an aggregate or window function" : null;
+    boolean found =
+        Calls.outsideQueries(expression, SqlCall.class).stream()
+            .anyMatch(call -> call.getKind() == SqlKind.OVER || AggregateSyntax.isAggregate(call));
+    return found ? "its select list has an aggregate or window function" : null;
+  }
+
+  /** Why the rows of a view cannot be changed, or null. */
+  public static @Nullable String obstacle(ViewDefinition view) {
+    return obstacle(StoredSql.query(view.sql()));
   }
 }

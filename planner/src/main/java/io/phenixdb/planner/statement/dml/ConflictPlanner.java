@@ -4,7 +4,6 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.ConflictClause;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
-import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -14,6 +13,8 @@ import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -29,14 +30,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,14 +133,10 @@ final class ConflictPlanner {
   }
 
   private SqlNode bothRows() {
-    SqlParserPos position = SqlParserPos.ZERO;
-    return new SqlJoin(
-        position,
+    return SelectBuilder.joined(
         StatementScope.source(target.name(), target.alias()),
-        SqlLiteral.createBoolean(false, position),
-        JoinType.CROSS.symbol(position),
+        JoinType.CROSS,
         StatementScope.source(target.name(), EXCLUDED),
-        JoinConditionType.NONE.symbol(position),
         null);
   }
 
@@ -209,7 +202,7 @@ final class ConflictPlanner {
 
   /** The ordinal of the column that keeps an expression for indexes, or -1. */
   private int kept(SqlNode expression, String prefix) {
-    SqlNode bare = expression.accept(new UnqualifiedColumns(target.definition().name().name()));
+    SqlNode bare = Calls.unqualified(expression, target.definition().name().name());
     String sql = CanonicalText.of(Objects.requireNonNull(bare));
     List<ColumnDefinition> columns = target.definition().columns();
     for (int i = 0; i < columns.size(); i++) {

@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Plans DELETE HISTORY, which is for the owner of a table alone. Stateless. */
 final class HistoryDeletion {
@@ -43,11 +41,7 @@ final class HistoryDeletion {
             : atMost(name(ROWS, end.name()), before.earliest(end));
     Query rows =
         scope.query(
-            Selects.of(
-                SqlParserPos.ZERO,
-                SqlNodeList.of(ChangePlanner.rowId(ROWS)),
-                scope.history(table, ROWS),
-                condition));
+            Selects.of(List.of(ChangePlanner.rowId(ROWS)), scope.history(table, ROWS), condition));
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             Objects.requireNonNull(scope.context().catalog().table(versioning.historyTableId())),

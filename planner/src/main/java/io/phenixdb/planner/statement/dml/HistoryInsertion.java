@@ -8,14 +8,13 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Plans INSERT HISTORY, which loads the versions of rows with their times and is for the owner of a
@@ -39,13 +38,13 @@ final class HistoryInsertion {
             scope.context().catalog().table(requireNonNull(table.versioning()).historyTableId()));
     List<SqlIdentifier> columns =
         HistoryTable.versionColumns(table).stream()
-            .map(column -> new SqlIdentifier(column.name(), SqlParserPos.ZERO))
+            .map(column -> Trees.name(column.name()))
             .toList();
     InsertStatement insert =
         new InsertStatement(
             statement.getParserPosition(),
             statement.table(),
-            new SqlNodeList(columns, SqlParserPos.ZERO),
+            Trees.list(columns),
             statement.query(),
             new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
     PhysicalPlan versions =

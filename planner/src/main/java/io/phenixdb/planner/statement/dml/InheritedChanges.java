@@ -11,11 +11,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Plans an UPDATE, DELETE or MERGE of a table that others inherit as one modification for each
@@ -66,14 +63,7 @@ record InheritedChanges(StatementScope scope) {
       parts.addAll(all.parts());
       last = all.last();
     }
-    SqlIdentifier name = Trees.name("changed");
-    SqlWithItem item =
-        new SqlWithItem(
-            SqlParserPos.ZERO,
-            name,
-            null,
-            name,
-            SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
+    SqlWithItem item = Trees.withItem("changed");
     String table = scope.workingTable(item);
     parts.add(new PhysicalPlan.NamedQuery(table, last));
     return scope.reading(item, table, modification.columns()).query;

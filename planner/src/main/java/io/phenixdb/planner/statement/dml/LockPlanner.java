@@ -10,6 +10,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -29,7 +30,6 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,18 +56,8 @@ final class LockPlanner {
   }
 
   private static boolean returnsRowIds(RowLock lock) {
-    boolean[] found = {false};
-    lock.select()
-        .getSelectList()
-        .accept(
-            new SqlBasicVisitor<@Nullable Void>() {
-              @Override
-              public @Nullable Void visit(SqlIdentifier name) {
-                found[0] |= name.names.getLast().equals(HiddenColumns.CTID);
-                return null;
-              }
-            });
-    return found[0];
+    return Calls.names(lock.select().getSelectList()).stream()
+        .anyMatch(name -> name.names.getLast().equals(HiddenColumns.CTID));
   }
 
   private TargetTable target(SqlNode item) {

@@ -27,10 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -135,7 +133,7 @@ final class MergePlanner {
     for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
       items.add(column(ordinal, actions, conditions));
     }
-    SqlSelect select = Selects.of(POSITION, new SqlNodeList(items, POSITION), join(), null);
+    SqlSelect select = Selects.of(items, join(), null);
     PhysicalPlan input = ChangePlanner.typed(scope.query(select).plan(), 2, target);
     input = target.generated(scope).computed(withDefaults(input, actions, defaults), 2);
     ReturningClause returning = ReturningClause.of(clauses.returning(), target, scope);
@@ -220,14 +218,7 @@ final class MergePlanner {
 
   private SqlNode join() {
     SqlNode aliased = policies == null ? target.shown() : judged(policies);
-    return new SqlJoin(
-        POSITION,
-        clauses.source(),
-        SqlLiteral.createBoolean(false, POSITION),
-        JoinType.LEFT.symbol(POSITION),
-        aliased,
-        JoinConditionType.ON.symbol(POSITION),
-        clauses.condition());
+    return SelectBuilder.joined(clauses.source(), JoinType.LEFT, aliased, clauses.condition());
   }
 
   /** The target's rows with what row policies let be done to each. */
@@ -238,21 +229,16 @@ final class MergePlanner {
     items.add(judgedColumn(name, HiddenColumns.ROW_ID));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.UPDATE)), MAY_UPDATE));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.DELETE)), MAY_DELETE));
-    SqlSelect select =
-        Selects.of(
-            POSITION,
-            new SqlNodeList(items, POSITION),
-            StatementScope.source(target.definition(), name),
-            null);
+    SqlSelect select = Selects.of(items, StatementScope.source(target.definition(), name), null);
     return ChangePlanner.named(scope.plannedInside(target.definition(), select), target.alias());
   }
 
   private static SqlNode judgedColumn(String table, String column) {
-    return ChangePlanner.named(new SqlIdentifier(List.of(table, column), POSITION), column);
+    return ChangePlanner.named(Trees.name(table, column), column);
   }
 
   private SqlNode condition(MergeAction action) {
-    SqlNode rowId = new SqlIdentifier(List.of(target.alias(), HiddenColumns.ROW_ID), POSITION);
+    SqlNode rowId = Trees.name(target.alias(), HiddenColumns.ROW_ID);
     SqlNode matches =
         (action.match() == MergeAction.Match.MATCHED
                 ? SqlStdOperatorTable.IS_NOT_NULL
@@ -288,7 +274,7 @@ final class MergePlanner {
     return policies == null
         ? integer(number)
         : choose(
-            List.of(new SqlIdentifier(List.of(target.alias(), column), POSITION)),
+            List.of(Trees.name(target.alias(), column)),
             List.of(integer(number)),
             integer(REFUSED));
   }
@@ -299,19 +285,14 @@ final class MergePlanner {
 
   private static SqlNode choose(
       List<SqlNode> conditions, List<SqlNode> results, SqlNode otherwise) {
-    return new SqlCase(
-        POSITION,
-        null,
-        new SqlNodeList(conditions, POSITION),
-        new SqlNodeList(results, POSITION),
-        otherwise);
+    return new SqlCase(POSITION, null, Trees.list(conditions), Trees.list(results), otherwise);
   }
 
   /** The value that a column gets: by the first action whose condition holds, else the old one. */
   private SqlNode column(int ordinal, List<MergeAction> actions, List<SqlNode> conditions) {
     DataType type = target.definition().columns().get(ordinal).type();
     List<SqlNode> results = new ArrayList<>();
-    SqlNode old = new SqlIdentifier(List.of(target.alias(), target.columnName(ordinal)), POSITION);
+    SqlNode old = Trees.name(target.alias(), target.columnName(ordinal));
     for (MergeAction action : actions) {
       SqlNode value =
           switch (action.kind()) {

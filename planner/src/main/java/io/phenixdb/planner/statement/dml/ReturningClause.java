@@ -10,7 +10,9 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -22,15 +24,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,10 +72,7 @@ record ReturningClause(
   }
 
   private Rows rows(ReturnedVersions versions, TargetTable target, StatementScope scope) {
-    SqlParserPos position = SqlParserPos.ZERO;
-    SqlIdentifier alias = new SqlIdentifier(target.alias(), position);
-    SqlWithItem unread =
-        new SqlWithItem(position, alias, null, alias, SqlLiteral.createBoolean(false, position));
+    SqlWithItem unread = Trees.withItem(target.alias());
     String name = scope.workingTable(unread);
     return new Rows(
         name,
@@ -128,16 +124,7 @@ record ReturningClause(
   }
 
   private static boolean hasQuery(SqlNodeList items) {
-    boolean[] found = {false};
-    items.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= call.isA(SqlKind.QUERY);
-            return found[0] ? null : super.visit(call);
-          }
-        });
-    return found[0];
+    return Calls.anyIn(items, call -> call.isA(SqlKind.QUERY));
   }
 
   /**

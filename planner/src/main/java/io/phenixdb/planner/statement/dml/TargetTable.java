@@ -13,6 +13,7 @@ import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -34,7 +35,6 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,7 +228,7 @@ record TargetTable(
   }
 
   private SqlIdentifier qualified(String column) {
-    return new SqlIdentifier(List.of(alias, column), SqlParserPos.ZERO);
+    return Trees.name(alias, column);
   }
 
   boolean hasColumn(String name) {

@@ -8,7 +8,6 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -18,11 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Views that INSTEAD OF triggers change. Such a view is planned as a table without constraints that
@@ -52,24 +48,13 @@ final class TriggeredViews {
     for (ResultColumn column : columns) {
       int ordinal = ordinals.size();
       ordinals.put(column.label(), ordinal);
-      stored.add(
-          new ColumnDefinition(
-              ordinal + 1, column.label(), column.type(), true, null, IdentityKind.NONE, 0, null));
+      stored.add(new ColumnDefinition(ordinal + 1, column.label(), column.type(), true));
       items.add(Trees.as(Trees.name(ALIAS, column.label()), column.label()));
       items.add(Trees.as(Trees.name(ALIAS, column.label()), ViewRows.column(ordinal)));
     }
-    SqlNode rows =
-        Selects.of(
-            SqlParserPos.ZERO, Trees.list(items), Trees.as(Trees.name(view.name()), ALIAS), null);
+    SqlNode rows = Selects.of(items, Trees.as(Trees.name(view.name()), ALIAS), null);
     // RETURNING reads the rows that the triggers return, so only the columns of this matter.
-    SqlIdentifier name = Trees.name(ALIAS);
-    SqlWithItem item =
-        new SqlWithItem(
-            SqlParserPos.ZERO,
-            name,
-            null,
-            name,
-            SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
+    SqlWithItem item = Trees.withItem(ALIAS);
     SqlNode shown = scope.reading(item, scope.workingTable(item), columns).query;
     TableDefinition definition =
         new TableDefinition(

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.dml;
 
+import static io.phenixdb.planner.syntax.Trees.as;
+
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -7,6 +9,7 @@ import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -25,7 +28,6 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -164,9 +166,7 @@ final class ViewReader {
     boolean named = from.getKind() == SqlKind.AS;
     SqlNode read = named ? ((SqlCall) from).operand(0) : from;
     SqlIdentifier alias =
-        named
-            ? ((SqlCall) from).operand(1)
-            : new SqlIdentifier(((SqlIdentifier) read).names.getLast(), ZERO);
+        named ? ((SqlCall) from).operand(1) : Trees.name(((SqlIdentifier) read).names.getLast());
     ViewRows lower =
         read instanceof SqlIdentifier name
             ? relation(name, user, below)
@@ -239,14 +239,10 @@ final class ViewReader {
   private static SqlNode query(
       List<SqlNode> items, SqlNode from, SqlIdentifier alias, @Nullable SqlNode condition) {
     SqlNode source = SqlStdOperatorTable.AS.createCall(ZERO, from, alias);
-    return Selects.of(ZERO, new SqlNodeList(items, ZERO), source, condition);
+    return Selects.of(items, source, condition);
   }
 
   private static SqlNode of(SqlIdentifier alias, String column) {
-    return new SqlIdentifier(List.of(alias.getSimple(), column), ZERO);
-  }
-
-  private static SqlNode as(SqlNode value, String name) {
-    return SqlStdOperatorTable.AS.createCall(ZERO, value, new SqlIdentifier(name, ZERO));
+    return Trees.name(alias.getSimple(), column);
   }
 }

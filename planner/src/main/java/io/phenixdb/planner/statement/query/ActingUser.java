@@ -232,7 +232,7 @@ final class ActingUser {
   @Nullable Filter filter(TableDefinition table, SqlNode condition) {
     SqlNode from = StatementScope.source(table, table.name().name());
     SqlNodeList one = SqlNodeList.of(SqlLiteral.createExactNumeric("1", SqlParserPos.ZERO));
-    SqlNode query = Selects.of(SqlParserPos.ZERO, one, from, condition);
+    SqlNode query = Selects.of(one, from, condition);
     RelNode rows = inside(table, () -> with(table, 1, () -> planning.apply(query)));
     return rows.getInput(0) instanceof Filter filter ? filter : null;
   }

@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
@@ -24,6 +25,7 @@ import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.time.AggregateQueries;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
@@ -40,7 +42,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,14 +49,11 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -304,7 +302,7 @@ final class CatalogRelations implements Relations {
     }
     String name = "rows$" + ownTables.size();
     ownTables.put(name, rows);
-    return new SqlIdentifier(List.of(ownSchema, name), SqlParserPos.ZERO);
+    return Trees.name(ownSchema, name);
   }
 
   /** A name for a query that is bound as the present user, even from inside a view. */
@@ -331,10 +329,7 @@ final class CatalogRelations implements Relations {
     TableDefinition past =
         Objects.requireNonNull(
             context().catalog().table(Objects.requireNonNull(table.versioning()).historyTableId()));
-    return SqlStdOperatorTable.AS.createCall(
-        SqlParserPos.ZERO,
-        define(() -> scan(past, past.name(), guard, List.of())),
-        new SqlIdentifier(alias, SqlParserPos.ZERO));
+    return Trees.as(define(() -> scan(past, past.name(), guard, List.of())), alias);
   }
 
   /** Some rows with exactly the names and types of columns, all of which may be NULL. */
@@ -350,8 +345,7 @@ final class CatalogRelations implements Relations {
               ? builder.ensureType(type, column, false)
               : builder.makeCall(type, new ConversionOperator(type, false), List.of(column)));
     }
-    return LogicalProject.create(
-        rows, List.of(), values, columns.stream().map(ColumnDefinition::name).toList(), Set.of());
+    return Plans.project(rows, values, columns.stream().map(ColumnDefinition::name).toList());
   }
 
   /** The same as a query. */

@@ -3,9 +3,9 @@ package io.phenixdb.planner.statement.query;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -14,10 +14,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
@@ -28,8 +26,7 @@ import org.apache.calcite.rex.RexNode;
  */
 record InheritedRows(CatalogRelations relations, ActingUser user) {
   private static final ColumnDefinition TABLE_OID =
-      new ColumnDefinition(
-          0, SystemTable.TABLE_OID, DataType.BIGINT, false, null, IdentityKind.NONE, 0, null);
+      new ColumnDefinition(0, SystemTable.TABLE_OID, DataType.BIGINT, false);
 
   /**
    * The rows of a table and of all that inherit it. They have no row ids, so nothing can change or
@@ -76,7 +73,6 @@ record InheritedRows(CatalogRelations relations, ActingUser user) {
       }
       fields.put(HiddenColumns.ROW_ID, builder.makeInputRef(scan, table.columns().size()));
     }
-    return LogicalProject.create(
-        scan, List.of(), List.copyOf(fields.values()), List.copyOf(fields.keySet()), Set.of());
+    return Plans.project(scan, List.copyOf(fields.values()), List.copyOf(fields.keySet()));
   }
 }

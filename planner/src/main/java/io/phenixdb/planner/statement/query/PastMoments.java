@@ -8,18 +8,17 @@ import static io.phenixdb.planner.syntax.Trees.plus;
 import static io.phenixdb.planner.syntax.Trees.text;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** The moments that a statement names to tell versions of rows apart. Immutable. */
@@ -46,24 +45,14 @@ public final class PastMoments {
 
   private static void requireNoColumns(@Nullable SqlNode moment) {
     if (moment != null) {
-      moment.accept(
-          new SqlBasicVisitor<@Nullable Void>() {
-            @Override
-            public @Nullable Void visit(SqlCall call) {
-              return call.isA(SqlKind.QUERY) ? null : super.visit(call);
-            }
-
-            @Override
-            public @Nullable Void visit(SqlIdentifier name) {
-              if (name.isSimple() && NOW.contains(name.getSimple().toLowerCase(Locale.ROOT))) {
-                return null;
-              }
-              throw StatementErrors.unsupported(
-                  name,
-                  "the moment of FOR SYSTEM_TIME cannot depend on a column: " + name,
-                  "read FOR SYSTEM_TIME ALL, and compare the column with row_start and row_end");
-            }
-          });
+      for (SqlIdentifier name : Calls.outsideQueries(moment, SqlIdentifier.class)) {
+        if (!name.isSimple() || !NOW.contains(name.getSimple().toLowerCase(Locale.ROOT))) {
+          throw StatementErrors.unsupported(
+              name,
+              "the moment of FOR SYSTEM_TIME cannot depend on a column: " + name,
+              "read FOR SYSTEM_TIME ALL, and compare the column with row_start and row_end");
+        }
+      }
     }
   }
 

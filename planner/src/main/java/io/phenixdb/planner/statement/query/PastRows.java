@@ -135,7 +135,7 @@ final class PastRows extends SqlShuttle {
             moment, call -> call.isA(SqlKind.QUERY) || names.findFunction(call) != null)) {
       return moment;
     }
-    SqlNode value = relations.defineAsNow(Selects.of(ZERO, SqlNodeList.of(moment), null, null));
+    SqlNode value = relations.defineAsNow(Selects.of(List.of(moment), null, null));
     return SqlStdOperatorTable.SCALAR_QUERY.createCall(ZERO, Selects.all(value));
   }
 
@@ -150,22 +150,14 @@ final class PastRows extends SqlShuttle {
     ViewHistoryAccess access = new ViewHistoryAccess(view, stored, context, delegated);
     access.requireAllowed(past);
     SqlNode query =
-        stored.accept(
-            new TableNameShuttle() {
-              @Override
-              protected SqlIdentifier renamed(SqlIdentifier name) {
-                boolean keeps = keepsHistory(name);
-                found[0] |= keeps;
-                return keeps && !access.isReadAsOfNow(name)
-                    ? rows(past.of(name), access.isDelegated())
-                    : name;
-              }
-
-              @Override
-              protected SqlNode withoutAlias(SqlNode table, SqlIdentifier name) {
-                return SqlStdOperatorTable.AS.createCall(
-                    ZERO, table, new SqlIdentifier(name.names.getLast(), ZERO));
-              }
+        TableNameShuttle.redirected(
+            stored,
+            name -> {
+              boolean keeps = keepsHistory(name);
+              found[0] |= keeps;
+              return keeps && !access.isReadAsOfNow(name)
+                  ? rows(past.of(name), access.isDelegated())
+                  : name;
             });
     if (!found[0]) {
       throw StatementErrors.at(
@@ -173,7 +165,7 @@ final class PastRows extends SqlShuttle {
           SqlState.WRONG_OBJECT_TYPE,
           "no table of view " + view.name() + " keeps its history");
     }
-    return relations.defineAs(view, Objects.requireNonNull(query));
+    return relations.defineAs(view, query);
   }
 
   /**
@@ -228,12 +220,8 @@ final class PastRows extends SqlShuttle {
     SqlNodeList items = new SqlNodeList(ZERO);
     List<ColumnDefinition> columns = shown(table);
     for (int i = 0; i < columns.size(); i++) {
-      items.add(
-          SqlStdOperatorTable.AS.createCall(
-              ZERO,
-              new SqlIdentifier(List.of(ROWS, columns.get(i).name()), ZERO),
-              new SqlIdentifier("c" + i, ZERO)));
+      items.add(Trees.as(Trees.name(ROWS, columns.get(i).name()), "c" + i));
     }
-    return Selects.of(ZERO, items, from, condition);
+    return Selects.of(items, from, condition);
   }
 }

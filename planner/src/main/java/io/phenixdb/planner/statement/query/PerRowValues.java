@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -10,12 +11,10 @@ import io.phenixdb.storage.column.type.DataType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
@@ -46,12 +45,8 @@ final class PerRowValues {
                 source.getCluster(), table, RelOptUtil.getFieldTypeList(row), row.getFieldNames()));
     PhysicalPlan plan =
         planning.apply(
-            LogicalProject.create(
-                all,
-                List.of(),
-                List.of(RexInputRef.of(column, all.getRowType())),
-                List.of("value"),
-                Set.of()));
+            Plans.project(
+                all, List.of(RexInputRef.of(column, all.getRowType())), List.of("value")));
     DataType type = plan.columns().getFirst().type();
     List<Expression> arguments =
         new ArrayList<>(

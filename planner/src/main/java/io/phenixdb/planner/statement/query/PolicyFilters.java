@@ -4,6 +4,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.security.policy.SecuredScan;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.error.DatabaseException;
@@ -49,8 +50,8 @@ final class PolicyFilters {
     SqlHint hint =
         new SqlHint(
             ZERO,
-            new SqlIdentifier(HINT, ZERO),
-            SqlNodeList.of(new SqlIdentifier(command.name().toLowerCase(Locale.ROOT), ZERO)),
+            Trees.name(HINT),
+            SqlNodeList.of(Trees.name(command.name().toLowerCase(Locale.ROOT))),
             SqlHint.HintOptionFormat.ID_LIST);
     return new SqlTableRef(ZERO, table, SqlNodeList.of(hint));
   }

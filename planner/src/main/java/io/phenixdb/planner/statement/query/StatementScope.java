@@ -70,7 +70,6 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -458,11 +457,7 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private Scalars scalars(List<SqlNode> items, @Nullable SqlNode from, boolean mayCorrelate) {
-    SqlNode query =
-        relations.prepared(
-            withNames(
-                Selects.of(
-                    SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), from, null)));
+    SqlNode query = relations.prepared(withNames(Selects.of(items, from, null)));
     BoundQuery bound =
         query instanceof SqlWith with
             ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))
@@ -507,16 +502,12 @@ public final class StatementScope implements QueryPlanning {
 
   /** A table or a partition under an alias, as a FROM clause. */
   public static SqlNode source(QualifiedName table, String alias) {
-    return SqlStdOperatorTable.AS.createCall(
-        SqlParserPos.ZERO, name(table), new SqlIdentifier(alias, SqlParserPos.ZERO));
+    return Trees.as(name(table), alias);
   }
 
   /** The same for rows that are read to be changed. */
   public static SqlNode source(QualifiedName table, String alias, RowPolicy.Command command) {
-    return SqlStdOperatorTable.AS.createCall(
-        SqlParserPos.ZERO,
-        PolicyFilters.forCommand(name(table), command),
-        new SqlIdentifier(alias, SqlParserPos.ZERO));
+    return Trees.as(PolicyFilters.forCommand(name(table), command), alias);
   }
 
   private static SqlIdentifier name(QualifiedName table) {

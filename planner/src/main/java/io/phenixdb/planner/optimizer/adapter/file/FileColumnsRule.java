@@ -1,5 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.file;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.convention.TableFunctionRule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
@@ -10,7 +12,6 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -33,9 +34,17 @@ public final class FileColumnsRule extends RelOptRule {
     this.counts = counts;
   }
 
-  /** The rules for what may stand above a file. */
+  /** The rules for a file and for what may stand above it. */
   public static List<RelOptRule> all() {
     return List.of(
+        new TableFunctionRule<>(
+            FileFunction.class,
+            (cluster, row, read, _) ->
+                new FileRel(
+                    cluster,
+                    row,
+                    read.file(),
+                    ImmutableBitSet.range(row.getFieldCount()).asList())),
         new FileColumnsRule(Project.class, "FileColumnsRule:Project", false),
         new FileColumnsRule(Aggregate.class, "FileColumnsRule:Aggregate", true));
   }
@@ -55,12 +64,7 @@ public final class FileColumnsRule extends RelOptRule {
     }
     Project project = (Project) above;
     RexShuttle moved =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef column) {
-            return RexInputRef.of(used.indexOf(column.getIndex()), narrow.getRowType());
-          }
-        };
+        Rewrites.substituted(field -> RexInputRef.of(used.indexOf(field), narrow.getRowType()));
     call.transformTo(
         project.copy(
             project.getTraitSet(),

@@ -11,6 +11,7 @@ import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -29,8 +30,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the calls that {@link FileCall} makes. Stateless. */
@@ -49,34 +48,8 @@ public final class FileRewriter {
       PlanningContext context,
       FileTables files,
       Function<SqlDataTypeSpec, DataType> types) {
-    if (!isUsed(root)) {
-      return root;
-    }
-    SqlNode result =
-        root.accept(
-            new SqlShuttle() {
-              @Override
-              public @Nullable SqlNode visit(SqlCall call) {
-                SqlCall function = function(call);
-                return function == null
-                    ? super.visit(call)
-                    : resolve(function, context, files, types);
-              }
-            });
-    return result == null ? root : result;
-  }
-
-  private static boolean isUsed(SqlNode root) {
-    boolean[] found = {false};
-    root.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlCall call) {
-            found[0] |= function(call) != null;
-            return found[0] ? null : super.visit(call);
-          }
-        });
-    return found[0];
+    return Calls.withFunctions(
+        root, FileRewriter::function, call -> resolve(call, context, files, types));
   }
 
   /** The call in {@code TABLE(read_csv(...))}, or null. */

@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.jdbc;
 
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
 import io.phenixdb.planner.catalog.foreign.SourceDialect;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -35,15 +36,8 @@ record Capabilities(SourceDialect dialect) {
         }
       };
 
-  static boolean isInteger(DataType type) {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
-      default -> false;
-    };
-  }
-
   static boolean isExact(DataType type) {
-    return isInteger(type) || type.kind() == TypeKind.DECIMAL;
+    return Casts.isInteger(type) || type.kind() == TypeKind.DECIMAL;
   }
 
   private static boolean isExactOrNumeric(DataType type) {
@@ -203,7 +197,7 @@ record Capabilities(SourceDialect dialect) {
                     : SAME;
           };
       case PHENIXDB ->
-          isInteger(column.type()) || (kind == TypeKind.VARCHAR && column.comparable())
+          Casts.isInteger(column.type()) || (kind == TypeKind.VARCHAR && column.comparable())
               ? SAME
               : "CAST(%s AS VARCHAR)";
       case POSTGRESQL, SQLITE, H2, OTHER -> SAME;

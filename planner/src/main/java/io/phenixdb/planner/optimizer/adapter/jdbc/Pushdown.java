@@ -1,9 +1,10 @@
 package io.phenixdb.planner.optimizer.adapter.jdbc;
 
 import io.phenixdb.parser.error.CancelPoint;
-import io.phenixdb.planner.logical.convention.Inputs;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
@@ -147,7 +148,7 @@ public final class Pushdown {
     }
     return rel instanceof Project project
             && sorted(project.getInput(), read(project, needed), ordering) instanceof RelNode input
-        ? Inputs.replaced(project, List.of(input))
+        ? Plans.replaced(project, List.of(input))
         : null;
   }
 
@@ -179,7 +180,7 @@ public final class Pushdown {
             : Stream.of(sort.fetch, sort.offset).filter(Objects::nonNull).toList()) {
       Expression value = RexUtil.containsCorrelation(count) ? null : lowering.expression(count);
       if (value == null
-          || !Capabilities.isInteger(value.type())
+          || !Casts.isInteger(value.type())
           || !Immutability.isSteadyInStatement(value)) {
         return null;
       }
@@ -199,7 +200,7 @@ public final class Pushdown {
       inputs.add(readsForeignTable(input) ? rewrite(input, own) : input);
       first += width(input);
     }
-    return Inputs.replaced(rel, inputs);
+    return Plans.replaced(rel, inputs);
   }
 
   /** The columns that an operator reads, counted through all of its inputs. */

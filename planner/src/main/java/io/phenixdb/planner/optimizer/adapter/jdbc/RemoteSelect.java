@@ -7,20 +7,19 @@ import io.phenixdb.planner.catalog.foreign.ForeignOption;
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
 import io.phenixdb.planner.catalog.foreign.SourceDialect;
 import io.phenixdb.planner.catalog.foreign.SourceTable;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.Scans;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexBuilder;
@@ -207,14 +206,12 @@ record RemoteSelect(
     List<RexNode> rightWhere =
         right.where.stream().map(each -> RexUtil.shift(each, shift)).toList();
     RelNode join =
-        LogicalJoin.create(
+        Plans.join(
             from,
+            outer ? JoinRelType.LEFT : JoinRelType.INNER,
             right.from,
-            List.of(),
             RexUtil.composeConjunction(
-                builder(), concat(List.of(condition), outer ? rightWhere : List.of())),
-            Set.of(),
-            outer ? JoinRelType.LEFT : JoinRelType.INNER);
+                builder(), concat(List.of(condition), outer ? rightWhere : List.of())));
     return new RemoteSelect(
         concat(relations, right.relations),
         join,

@@ -6,17 +6,17 @@ import io.phenixdb.planner.catalog.foreign.ForeignQuery;
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
 import io.phenixdb.planner.catalog.foreign.SourceDialect;
 import io.phenixdb.planner.catalog.foreign.SourceTable;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.rel2sql.RelToSqlConverter;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
@@ -169,15 +169,13 @@ final class RemoteSql {
                     select.builder(),
                     RexUtil.composeConjunction(select.builder(), select.where())));
     SqlSelect block =
-        new RelToSqlConverter(source.sql())
-            .visitRoot(LogicalProject.create(rows, List.of(), all, (List<String>) null, Set.of()))
-            .asSelect();
+        new RelToSqlConverter(source.sql()).visitRoot(Plans.project(rows, all, null)).asSelect();
     List<SqlNode> nodes = block.getSelectList().stream().map(SqlUtil::stripAs).toList();
     block.setSelectList(
         selectList(items.isEmpty() ? List.of(nodes.getLast()) : nodes.subList(0, items.size())));
     int sorted = items.size() + groups.size();
     if (!groups.isEmpty()) {
-      block.setGroupBy(new SqlNodeList(nodes.subList(items.size(), sorted), ZERO));
+      block.setGroupBy(Trees.list(nodes.subList(items.size(), sorted)));
     }
     if (!ordering.keys().isEmpty()) {
       block.setOrderBy(orderBy(ordering.keys(), nodes.subList(sorted, nodes.size())));
@@ -205,10 +203,7 @@ final class RemoteSql {
       while (select.from().getRowType().getField(alias, false, false) != null) {
         alias += "_";
       }
-      list.add(
-          node instanceof SqlIdentifier
-              ? node
-              : SqlStdOperatorTable.AS.createCall(ZERO, node, new SqlIdentifier(alias, ZERO)));
+      list.add(node instanceof SqlIdentifier ? node : Trees.as(node, alias));
     }
     return list;
   }

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.storage.column.type.DataType;
@@ -222,7 +223,7 @@ final class TermTranslator {
     if (inner instanceof Expression.Constant(Long number, DataType own)
         && Capabilities.isExact(own)) {
       String text =
-          BigDecimal.valueOf(number, Capabilities.isInteger(own) ? 0 : own.scale()).toPlainString();
+          BigDecimal.valueOf(number, Casts.isInteger(own) ? 0 : own.scale()).toPlainString();
       sql = Template.call(builder, number < 0 ? "(" + text + ")" : text);
     } else if (inner instanceof Expression.Constant constant && !isSendable(constant)) {
       return null;
@@ -269,7 +270,7 @@ final class TermTranslator {
     }
     DataType type = call.type();
     String form;
-    if (Capabilities.isInteger(type)) {
+    if (Casts.isInteger(type)) {
       form = source.integerOperand(type);
     } else {
       int scale =
@@ -301,9 +302,7 @@ final class TermTranslator {
   private static boolean keepsValues(DataType from, DataType to) {
     if (Capabilities.isExact(from)) {
       return to.equals(DataType.NUMERIC)
-          || (Capabilities.isInteger(to)
-              && Capabilities.isInteger(from)
-              && to.kind().compareTo(from.kind()) >= 0)
+          || (Casts.isInteger(to) && Casts.isInteger(from) && to.kind().compareTo(from.kind()) >= 0)
           || (to.kind() == TypeKind.DECIMAL
               && to.scale() >= scale(from)
               && integerDigits(to) >= integerDigits(from));

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
@@ -12,12 +12,10 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -102,19 +100,7 @@ public final class ExpandRule extends RelOptRule {
     // The table's own conditions go first: among them are those of row policies.
     List<RexNode> conditions = new ArrayList<>();
     for (RexNode conjunct : path.conjuncts()) {
-      conditions.add(
-          conjunct.accept(
-              new RexShuttle() {
-                @Override
-                public RexNode visitInputRef(RexInputRef reference) {
-                  int column = AccessPath.column(path.table(), reference.getIndex());
-                  if (!columns.contains(column)) {
-                    columns.add(column);
-                  }
-                  return new RexInputRef(
-                      sides.keptWidth() + columns.indexOf(column), reference.getType());
-                }
-              }));
+      conditions.add(conjunct.accept(path.placedIn(columns, sides.keptWidth())));
     }
     conditions.addAll(edges.rest());
     RexBuilder builder = sides.join().getCluster().getRexBuilder();
@@ -139,13 +125,7 @@ public final class ExpandRule extends RelOptRule {
       replacing.add(
           new RexInputRef(index, expanded.getRowType().getFieldList().get(index).getType()));
     }
-    RelNode projected =
-        LogicalProject.create(
-            expanded,
-            List.of(),
-            sides.output(replacing),
-            sides.join().getRowType().getFieldNames(),
-            Set.of());
+    RelNode projected = Plans.projectAs(expanded, sides.output(replacing), sides.join());
     return RelOptUtil.createCastRel(projected, sides.join().getRowType(), true);
   }
 
@@ -195,7 +175,7 @@ public final class ExpandRule extends RelOptRule {
       JoinSides sides = JoinSides.of(join, right);
       RelNode kept = sides.kept();
       Project project = kept instanceof Project p ? p : null;
-      RelNode below = project == null ? kept : JoinSides.current(project.getInput());
+      RelNode below = project == null ? kept : project.getInput().stripped();
       if (!(below instanceof Join inner) || inner.getJoinType() != JoinRelType.INNER) {
         continue;
       }

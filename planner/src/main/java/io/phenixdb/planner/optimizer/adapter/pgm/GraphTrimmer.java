@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.RelVisitor;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
@@ -17,7 +17,6 @@ import org.apache.calcite.util.mapping.IntPair;
 import org.apache.calcite.util.mapping.Mapping;
 import org.apache.calcite.util.mapping.MappingType;
 import org.apache.calcite.util.mapping.Mappings;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes columns that nobody wants out of expansions and graph algorithms, so that they are not
@@ -32,17 +31,10 @@ public final class GraphTrimmer extends RelFieldTrimmer {
 
   /** Trims a plan that has an expansion or an algorithm; any other comes back as it is. */
   public RelNode trimGraphs(RelNode plan) {
-    boolean[] found = new boolean[3];
-    new RelVisitor() {
-      @Override
-      public void visit(RelNode node, int ordinal, @Nullable RelNode parent) {
-        found[0] |= node instanceof ExpandRel;
-        found[1] |= node instanceof GraphAlgorithmRel;
-        found[2] |= node instanceof Correlate;
-        super.visit(node, ordinal, parent);
-      }
-    }.go(plan);
-    return found[0] || (found[1] && !found[2]) ? trim(plan) : plan;
+    boolean helps =
+        Plans.has(plan, ExpandRel.class)
+            || (Plans.has(plan, GraphAlgorithmRel.class) && !Plans.has(plan, Correlate.class));
+    return helps ? trim(plan) : plan;
   }
 
   /** Called by the superclass, which finds it by its parameters' types. */

@@ -1,9 +1,9 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.plan.hep.HepRelVertex;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexCall;
@@ -26,30 +26,18 @@ record JoinSides(
 
   /** The join with its right (or left) side to be replaced. */
   static JoinSides of(Join join, boolean replaceRight) {
-    RelNode left = current(join.getLeft());
-    RelNode right = current(join.getRight());
+    RelNode left = join.getLeft().stripped();
+    RelNode right = join.getRight().stripped();
     List<RexNode> conjuncts = RelOptUtil.conjunctions(join.getCondition());
     if (replaceRight) {
       return new JoinSides(join, left, right, true, conjuncts);
     }
     int leftWidth = left.getRowType().getFieldCount();
     int rightWidth = right.getRowType().getFieldCount();
-    RexShuttle turn =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            int index = reference.getIndex();
-            return new RexInputRef(
-                index < leftWidth ? index + rightWidth : index - leftWidth, reference.getType());
-          }
-        };
+    RexShuttle turn = Rewrites.swapped(leftWidth, rightWidth);
     List<RexNode> turned = new ArrayList<>();
     conjuncts.forEach(conjunct -> turned.add(conjunct.accept(turn)));
     return new JoinSides(join, right, left, false, turned);
-  }
-
-  static RelNode current(RelNode rel) {
-    return rel instanceof HepRelVertex vertex ? vertex.getCurrentRel() : rel;
   }
 
   int keptWidth() {

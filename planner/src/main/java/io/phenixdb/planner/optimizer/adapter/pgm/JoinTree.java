@@ -47,7 +47,7 @@ final class JoinTree {
   }
 
   private @Nullable List<Integer> read(RelNode vertex) {
-    RelNode rel = JoinSides.current(vertex);
+    RelNode rel = vertex.stripped();
     AccessPath path = AccessPath.of(rel);
     if (path != null) {
       List<Integer> fields = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.storage.column.type.DataType;
 import org.apache.calcite.rel.type.RelDataType;
@@ -11,16 +12,9 @@ final class KeyKinds {
 
   static boolean same(RelDataType expression, DataType key) {
     DataType type = TypeMapping.dataType(expression);
-    boolean integers = isInteger(type) && isInteger(key);
+    boolean integers = Casts.isInteger(type) && Casts.isInteger(key);
     boolean texts = isText(type) && isText(key);
     return integers || texts || (type.kind() == key.kind() && type.scale() == key.scale());
-  }
-
-  private static boolean isInteger(DataType type) {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
-      default -> false;
-    };
   }
 
   /** CHAR is left out: its values are padded. */

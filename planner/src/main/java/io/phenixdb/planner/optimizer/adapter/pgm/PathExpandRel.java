@@ -61,11 +61,6 @@ public final class PathExpandRel extends SingleRel implements PhenixRel {
     this.ends = ends;
   }
 
-  /** Which paths. */
-  public PathExpandFunction function() {
-    return function;
-  }
-
   /** Which ends the input gives. */
   public Ends ends() {
     return ends;

@@ -1,12 +1,13 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.plan.physical.PathAutomaton;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
@@ -14,7 +15,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -145,23 +145,14 @@ public final class PathExpandRule extends RelOptRule {
       PathExpandRel.Ends ends,
       List<RexNode> rest) {
     List<RexNode> columns = functionColumns(sides, source, expanded, ends);
-    RexShuttle onFunction =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return columns.get(reference.getIndex());
-          }
-        };
+    RexShuttle onFunction = Rewrites.substituted(columns::get);
     List<RexNode> output =
         source.output().stream().map(expression -> expression.accept(onFunction)).toList();
     RexShuttle onSides =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            int index = reference.getIndex() - sides.keptWidth();
-            return index < 0 ? reference : output.get(index);
-          }
-        };
+        Rewrites.columns(reference -> {
+          int index = reference.getIndex() - sides.keptWidth();
+          return index < 0 ? reference : output.get(index);
+        });
     List<RexNode> conditions = new ArrayList<>();
     source.conditions().forEach(condition -> conditions.add(condition.accept(onFunction)));
     rest.forEach(condition -> conditions.add(condition.accept(onSides)));
@@ -170,13 +161,7 @@ public final class PathExpandRule extends RelOptRule {
         conditions.isEmpty()
             ? expanded
             : LogicalFilter.create(expanded, RexUtil.composeConjunction(builder, conditions));
-    RelNode projected =
-        LogicalProject.create(
-            filtered,
-            List.of(),
-            sides.output(output),
-            sides.join().getRowType().getFieldNames(),
-            Set.of());
+    RelNode projected = Plans.projectAs(filtered, sides.output(output), sides.join());
     return RelOptUtil.createCastRel(projected, sides.join().getRowType(), true);
   }
 

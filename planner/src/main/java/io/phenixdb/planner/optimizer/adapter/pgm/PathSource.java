@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
-import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ record PathSource(PathExpandFunction function, List<RexNode> output, List<RexNod
 
   /** The source of a subtree, or null when it is anything else. */
   static @Nullable PathSource of(RelNode rel) {
-    RelNode node = JoinSides.current(rel);
+    RelNode node = rel.stripped();
     return switch (node) {
       case UnboundPathRel unbound -> all(unbound, unbound.function());
       case LogicalTableFunctionScan scan
@@ -69,12 +69,6 @@ record PathSource(PathExpandFunction function, List<RexNode> output, List<RexNod
 
   /** An expression over this source's output, over the function's columns. */
   private RexNode onFunction(RexNode expression) {
-    return expression.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return output.get(reference.getIndex());
-          }
-        });
+    return expression.accept(Rewrites.substituted(output::get));
   }
 }

@@ -64,9 +64,9 @@ final class PatternCountRule extends RelOptRule {
   }
 
   private static RelNode withoutProjects(RelNode rel) {
-    RelNode input = JoinSides.current(rel);
+    RelNode input = rel.stripped();
     while (input instanceof Project project && !project.containsOver()) {
-      input = JoinSides.current(project.getInput());
+      input = project.getInput().stripped();
     }
     return input;
   }

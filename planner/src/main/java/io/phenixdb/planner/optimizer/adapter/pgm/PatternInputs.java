@@ -1,12 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.pgm.JoinPattern.Vertex;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +45,10 @@ final class PatternInputs {
     int key = pattern.graph().vertexTables().get(vertex.vertexTable()).keyColumns().getFirst();
     RelNode scan = joins.scan(table);
     int field = joins.tables().get(table).columns().indexOf(key);
-    return LogicalProject.create(
+    return Plans.project(
         scan,
-        List.of(),
         List.of(new RexInputRef(field, scan.getRowType().getFieldList().get(field).getType())),
-        List.of("key"),
-        Set.of());
+        List.of("key"));
   }
 
   /** Whether a condition leaves few vertices: following their edges reads less than the graph. */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
@@ -9,15 +10,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -154,7 +152,7 @@ final class PatternMatchRule extends RelOptRule {
               SqlStdOperatorTable.EQUALS,
               reference(left, java.util.Objects.requireNonNull(keys.get(vertex)), 0),
               reference(scan, field, left.getRowType().getFieldCount()));
-      return LogicalJoin.create(left, scan, List.of(), condition, Set.of(), JoinRelType.INNER);
+      return Plans.join(left, JoinRelType.INNER, scan, condition);
     }
 
     private RelNode projected(RelNode input) {
@@ -169,9 +167,7 @@ final class PatternMatchRule extends RelOptRule {
                     + joins.tables().get(output.table()).columns().indexOf(output.ordinal());
         columns.add(reference(input, field, 0));
       }
-      RelNode project =
-          LogicalProject.create(
-              input, List.of(), columns, join.getRowType().getFieldNames(), Set.of());
+      RelNode project = Plans.projectAs(input, columns, join);
       return RelOptUtil.createCastRel(project, join.getRowType(), true);
     }
 

@@ -1,6 +1,9 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.TableFunctionRule;
+import io.phenixdb.planner.rewrite.graph.GraphAlgorithmFunction;
+import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 
@@ -22,8 +25,11 @@ public final class PgmRules {
         new PatternMatchRule(context),
         new PathExpandRule(context),
         new ExpandRule(context),
-        new GraphAlgorithmRule(),
-        new UnboundPathRule());
+        new TableFunctionRule<>(GraphAlgorithmFunction.class, GraphAlgorithmRel::new),
+        // Marks the paths without a bound end; PathExpandRule takes the mark away.
+        new TableFunctionRule<>(
+            PathExpandFunction.class,
+            (cluster, row, paths, _) -> new UnboundPathRel(cluster, row, paths)));
   }
 
   /** Rules that tidy up once those of {@link #rules} have nothing more to do. */

@@ -27,7 +27,7 @@ final class RowEstimate {
   }
 
   double of(RelNode rel) {
-    RelNode node = JoinSides.current(rel);
+    RelNode node = rel.stripped();
     AccessPath path = AccessPath.of(node);
     if (path != null) {
       return new SegmentScan(node.getCluster(), path).estimateRowCount(query);

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
@@ -17,7 +17,6 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -85,13 +84,7 @@ final class VertexJoinRule extends RelOptRule {
       replacing.add(
           new RexInputRef(kept, sides.kept().getRowType().getFieldList().get(kept).getType()));
     }
-    RelNode projected =
-        LogicalProject.create(
-            sides.kept(),
-            List.of(),
-            sides.output(replacing),
-            sides.join().getRowType().getFieldNames(),
-            Set.of());
+    RelNode projected = Plans.projectAs(sides.kept(), sides.output(replacing), sides.join());
     return RelOptUtil.createCastRel(projected, sides.join().getRowType(), true);
   }
 
@@ -101,7 +94,7 @@ final class VertexJoinRule extends RelOptRule {
    * @param columns by the vertex table's column, the column of {@code rel} that is equal to it
    */
   private static boolean leadsTo(RelNode rel, Map<Integer, Integer> columns, long tableId) {
-    RelNode node = JoinSides.current(rel);
+    RelNode node = rel.stripped();
     return switch (node) {
       case ExpandRel expand -> isFarEnd(expand, columns, tableId);
       case Filter filter -> leadsTo(filter.getInput(), columns, tableId);

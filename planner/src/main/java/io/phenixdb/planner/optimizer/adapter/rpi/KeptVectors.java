@@ -2,17 +2,16 @@ package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 
 /**
@@ -61,18 +60,15 @@ public final class KeptVectors {
             new RexInputRef(
                 position,
                 path.optTable().getRowType().getFieldList().get(index.column()).getType());
-        return new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall call) {
-            return DistanceExpression.of(call) != null && call.getOperands().contains(vector)
-                ? call.clone(
-                    call.getType(),
-                    call.getOperands().stream()
-                        .map(each -> each.equals(vector) ? column : each)
-                        .toList())
-                : super.visitCall(call);
-          }
-        }.apply(values);
+        return Rewrites.calls(call ->
+                DistanceExpression.of(call) != null && call.getOperands().contains(vector)
+                    ? call.clone(
+                        call.getType(),
+                        call.getOperands().stream()
+                            .map(each -> each.equals(vector) ? column : each)
+                            .toList())
+                    : null)
+            .apply(values);
       }
     }
     return values;
@@ -90,12 +86,6 @@ public final class KeptVectors {
             && path.conjuncts().stream()
                 .map(lowering::expression)
                 .toList()
-                .containsAll(conjuncts(partial.conditions().getFirst()).toList()));
-  }
-
-  private static Stream<Expression> conjuncts(Expression condition) {
-    return condition instanceof Expression.Call call && call.function() == LogicOperator.AND
-        ? call.arguments().stream().flatMap(KeptVectors::conjuncts)
-        : Stream.of(condition);
+                .containsAll(Operands.terms(LogicOperator.AND, partial.conditions().getFirst())));
   }
 }

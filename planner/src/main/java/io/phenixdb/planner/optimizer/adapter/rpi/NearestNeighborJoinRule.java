@@ -1,13 +1,13 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
-import org.apache.calcite.plan.hep.HepRelVertex;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -15,7 +15,6 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCorrelVariable;
@@ -59,19 +58,19 @@ public final class NearestNeighborJoinRule extends RelOptRule {
     if (!outerJoin && correlate.getJoinType() != JoinRelType.INNER) {
       return;
     }
-    RelNode right = current(correlate.getRight());
+    RelNode right = correlate.getRight().stripped();
     Project outer = null;
     if (right instanceof Project project) {
       if (project.getProjects().stream().anyMatch(RexUtil::containsCorrelation)) {
         return;
       }
       outer = project;
-      right = current(project.getInput());
+      right = project.getInput().stripped();
     }
     if (!(right instanceof Sort sort) || sort.fetch == null || sort.offset != null) {
       return;
     }
-    if (!(current(sort.getInput()) instanceof Project inner)
+    if (!(sort.getInput().stripped() instanceof Project inner)
         || sort.getCollation().getFieldCollations().size() != 1) {
       return;
     }
@@ -121,21 +120,9 @@ public final class NearestNeighborJoinRule extends RelOptRule {
 
   /** The right side's columns over (left, path) columns. */
   private static List<RexNode> outputs(List<RexNode> innerColumns, @Nullable Project outer) {
-    if (outer == null) {
-      return innerColumns;
-    }
-    List<RexNode> columns = new ArrayList<>();
-    for (RexNode expression : outer.getProjects()) {
-      columns.add(
-          expression.accept(
-              new RexShuttle() {
-                @Override
-                public RexNode visitInputRef(RexInputRef reference) {
-                  return innerColumns.get(reference.getIndex());
-                }
-              }));
-    }
-    return columns;
+    return outer == null
+        ? innerColumns
+        : Rewrites.substituted(innerColumns::get).apply(outer.getProjects());
   }
 
   /**
@@ -159,33 +146,26 @@ public final class NearestNeighborJoinRule extends RelOptRule {
       columns.add(new RexInputRef(i, fields.get(i).getType()));
     }
     RexShuttle retyped =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return new RexInputRef(
-                reference.getIndex(), fields.get(reference.getIndex()).getType());
-          }
-        };
+        Rewrites.substituted(field -> new RexInputRef(field, fields.get(field).getType()));
     List<RelDataTypeField> wanted = correlate.getRowType().getFieldList();
     for (RexNode column : rightColumns) {
       columns.add(
           builder.ensureType(wanted.get(columns.size()).getType(), column.accept(retyped), true));
     }
-    return LogicalProject.create(
-        search, List.of(), columns, correlate.getRowType().getFieldNames(), Set.of());
+    return Plans.projectAs(search, columns, correlate);
   }
 
   /** A scan of one table with a condition over (input, path) columns. */
   private record Scan(AccessPath path, @Nullable RexNode condition) {}
 
   private static @Nullable Scan scan(RelNode rel, RexShuttle unbound) {
-    RelNode node = current(rel);
+    RelNode node = rel.stripped();
     AccessPath path = AccessPath.of(node);
     if (path != null) {
       return new Scan(path, null);
     }
     if (node instanceof Filter filter) {
-      AccessPath below = AccessPath.of(current(filter.getInput()));
+      AccessPath below = AccessPath.of(filter.getInput().stripped());
       return below == null ? null : new Scan(below, filter.getCondition().accept(unbound));
     }
     return null;
@@ -207,9 +187,5 @@ public final class NearestNeighborJoinRule extends RelOptRule {
         return new RexInputRef(reference.getIndex() + leftWidth, reference.getType());
       }
     };
-  }
-
-  private static RelNode current(RelNode rel) {
-    return rel instanceof HepRelVertex vertex ? vertex.getCurrentRel() : rel;
   }
 }

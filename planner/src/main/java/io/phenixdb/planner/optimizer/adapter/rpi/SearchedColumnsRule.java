@@ -1,13 +1,12 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
+import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -44,13 +43,7 @@ public final class SearchedColumnsRule extends RelOptRule {
     if (narrow == null) {
       return;
     }
-    RexShuttle moved =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return new RexInputRef(places[reference.getIndex()], reference.getType());
-          }
-        };
+    RexShuttle moved = Rewrites.moved(field -> places[field]);
     call.transformTo(
         project.copy(
             project.getTraitSet(),

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.rpi;
 import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
@@ -27,10 +28,8 @@ import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -153,16 +152,13 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
           search
               .joinCondition()
               .accept(
-                  new RexShuttle() {
-                    @Override
-                    public RexNode visitInputRef(RexInputRef reference) {
-                      int index = reference.getIndex();
-                      return index < inputWidth
-                          ? reference
-                          : filterColumns.reference(
-                              path.columns().get(index - inputWidth), reference.getType());
-                    }
-                  }));
+                  Rewrites.columns(reference -> {
+                    int index = reference.getIndex();
+                    return index < inputWidth
+                        ? reference
+                        : filterColumns.reference(
+                            path.columns().get(index - inputWidth), reference.getType());
+                  })));
     }
     Expression filter =
         conditions.isEmpty()

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
-import org.apache.calcite.plan.hep.HepRelVertex;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -103,7 +103,7 @@ public final class VectorTopKRule extends RelOptRule {
               alone,
               nearest(choice, distance, choice.query(), sort, null));
     }
-    RelNode node = source instanceof HepRelVertex vertex ? vertex.getCurrentRel() : source;
+    RelNode node = source.stripped();
     return node instanceof Join join && join.getJoinType() == JoinRelType.INNER
         ? joined(join, distance, sort)
         : null;
@@ -131,7 +131,7 @@ public final class VectorTopKRule extends RelOptRule {
     if (choice == null) {
       return null;
     }
-    RexShuttle turned = rotate(leftWidth, rightWidth);
+    RexShuttle turned = Rewrites.swapped(leftWidth, rightWidth);
     RelNode search =
         new VectorSearchRel(
             join.getCluster(),
@@ -174,18 +174,6 @@ public final class VectorTopKRule extends RelOptRule {
         false,
         condition,
         choice.remark());
-  }
-
-  /** References to (left, right) columns as references to (right, left) columns. */
-  private static RexShuttle rotate(int leftWidth, int rightWidth) {
-    return new RexShuttle() {
-      @Override
-      public RexNode visitInputRef(RexInputRef reference) {
-        int index = reference.getIndex();
-        return new RexInputRef(
-            index < leftWidth ? index + rightWidth : index - leftWidth, reference.getType());
-      }
-    };
   }
 
   private static RelNode leftFirst(Join join, RelNode search, int leftWidth, int rightWidth) {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.segment;
 
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -21,7 +22,6 @@ import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.plan.hep.HepRelVertex;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
@@ -31,6 +31,7 @@ import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public record AccessPath(
 
   /** The access path of a subtree, or null when it is anything else. */
   public static @Nullable AccessPath of(RelNode rel) {
-    RelNode node = rel instanceof HepRelVertex vertex ? vertex.getCurrentRel() : rel;
+    RelNode node = rel.stripped();
     return switch (node) {
       case LogicalTableScan scan -> ofScan(scan, null);
       case SecuredScan scan -> ofScan(scan, scan.condition());
@@ -220,5 +221,19 @@ public record AccessPath(
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "there is no tier \"" + name + "\"; use HOT, WARM or COLD", e);
     }
+  }
+
+  /**
+   * Renumbers the fields of the table as places in a list of its columns, behind an offset. Missing
+   * columns are appended.
+   */
+  public RexShuttle placedIn(List<Integer> read, int offset) {
+    return Rewrites.moved(field -> {
+      int column = column(table, field);
+      if (!read.contains(column)) {
+        read.add(column);
+      }
+      return offset + read.indexOf(column);
+    });
   }
 }

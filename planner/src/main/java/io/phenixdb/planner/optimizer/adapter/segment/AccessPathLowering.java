@@ -35,7 +35,6 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -411,20 +410,7 @@ final class AccessPathLowering {
         conjuncts.isEmpty() ? null : RexUtil.composeConjunction(rexBuilder(), conjuncts);
     Expression filter = null;
     if (condition != null) {
-      RexNode positioned =
-          condition.accept(
-              new RexShuttle() {
-                @Override
-                public RexNode visitInputRef(RexInputRef reference) {
-                  int column = AccessPath.column(path.table(), reference.getIndex());
-                  int position = tableColumns.indexOf(column);
-                  if (position < 0) {
-                    position = tableColumns.size();
-                    tableColumns.add(column);
-                  }
-                  return new RexInputRef(position, reference.getType());
-                }
-              });
+      RexNode positioned = condition.accept(path.placedIn(tableColumns, 0));
       filter = lowering.expression(positioned);
     }
     AccessPath wide =

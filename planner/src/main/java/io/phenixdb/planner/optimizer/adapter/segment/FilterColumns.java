@@ -5,7 +5,6 @@ import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +37,6 @@ public final class FilterColumns {
 
   /** The filter of an access path over these columns, or null when it has none. */
   public @Nullable RexNode filter(AccessPath path) {
-    return path.filter() == null
-        ? null
-        : path.filter()
-            .accept(
-                new RexShuttle() {
-                  @Override
-                  public RexNode visitInputRef(RexInputRef reference) {
-                    return reference(
-                        AccessPath.column(path.table(), reference.getIndex()), reference.getType());
-                  }
-                });
+    return path.filter() == null ? null : path.filter().accept(path.placedIn(columns, inputWidth));
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.KeyCondition;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
@@ -59,7 +60,7 @@ final class IndexChoice {
         alternatives.add(List.of(access));
       }
     }
-    for (Expression conjunct : operands(filter, LogicOperator.AND)) {
+    for (Expression conjunct : Operands.terms(LogicOperator.AND, filter)) {
       List<IndexAccess> union = union(conjunct);
       if (union.stream().map(IndexAccess::index).distinct().count() > 1) {
         alternatives.add(union);
@@ -70,11 +71,11 @@ final class IndexChoice {
 
   /** One access for each operand of an OR; empty when some operand has none. */
   private List<IndexAccess> union(Expression condition) {
-    List<Expression> parts = operands(condition, LogicOperator.OR);
+    List<Expression> parts = Operands.terms(LogicOperator.OR, condition);
     List<IndexAccess> union = new ArrayList<>();
     for (int i = 0; parts.size() > 1 && i < parts.size(); i++) {
       // The other conjuncts hold for each operand too.
-      List<Expression> conjuncts = new ArrayList<>(operands(filter, LogicOperator.AND));
+      List<Expression> conjuncts = new ArrayList<>(Operands.terms(LogicOperator.AND, filter));
       conjuncts.set(conjuncts.indexOf(condition), parts.get(i));
       Expression part = parts.get(i);
       IndexAccess best =
@@ -88,12 +89,6 @@ final class IndexChoice {
       union.add(best);
     }
     return union;
-  }
-
-  static List<Expression> operands(Expression expression, LogicOperator operator) {
-    return expression instanceof Expression.Call call && call.function() == operator
-        ? call.arguments().stream().flatMap(part -> operands(part, operator).stream()).toList()
-        : List.of(expression);
   }
 
   /** The accesses that read only a part of the table, those that bound more columns first. */

@@ -4,7 +4,9 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -18,7 +20,6 @@ import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,16 +55,12 @@ final class KeptExpressions {
   /** A condition over the table's fields, with kept expressions replaced by their columns. */
   RexNode replaced(RexNode condition) {
     return condition.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall call) {
-            Integer column = columnOf(call);
-            return column == null
-                ? super.visitCall(call)
-                : new RexInputRef(
-                    column, optTable.getRowType().getFieldList().get(column).getType());
-          }
-        });
+        Rewrites.calls(call -> {
+          Integer column = columnOf(call);
+          return column == null
+              ? null
+              : new RexInputRef(column, optTable.getRowType().getFieldList().get(column).getType());
+        }));
   }
 
   private @Nullable Integer columnOf(RexCall call) {
@@ -106,8 +103,8 @@ final class KeptExpressions {
             }
           });
         }
-        Set<Expression> wanted = new HashSet<>();
-        addConjuncts(choice.conditions().getFirst(), wanted);
+        Set<Expression> wanted =
+            new HashSet<>(Operands.terms(LogicOperator.AND, choice.conditions().getFirst()));
         if (wanted.stream().allMatch(condition -> isImplied(condition, known.keySet()))) {
           implied.put(
               entry.getKey(), wanted.stream().filter(known::containsKey).map(known::get).toList());
@@ -115,14 +112,6 @@ final class KeptExpressions {
       }
     }
     return implied;
-  }
-
-  private static void addConjuncts(Expression condition, Set<Expression> conjuncts) {
-    if (condition instanceof Expression.Call call && call.function() == LogicOperator.AND) {
-      call.arguments().forEach(argument -> addConjuncts(argument, conjuncts));
-    } else {
-      conjuncts.add(condition);
-    }
   }
 
   /** A comparison that is true says too that its sides are not NULL. */

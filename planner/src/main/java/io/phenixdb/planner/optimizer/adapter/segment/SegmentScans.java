@@ -1,7 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.segment;
 
 import io.phenixdb.parser.error.CancelPoint;
-import io.phenixdb.planner.logical.convention.Inputs;
+import io.phenixdb.planner.logical.convention.Plans;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 
@@ -28,6 +28,6 @@ public final class SegmentScans {
       return new SegmentScan(rel.getCluster(), path);
     }
     List<RelNode> inputs = rel.getInputs().stream().map(SegmentScans::gather).toList();
-    return inputs.isEmpty() ? rel : Inputs.replaced(rel, inputs);
+    return inputs.isEmpty() ? rel : Plans.replaced(rel, inputs);
   }
 }

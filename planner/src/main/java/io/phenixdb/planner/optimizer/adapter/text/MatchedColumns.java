@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
@@ -24,7 +25,6 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +45,7 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
   public RelNode visit(RelNode other) {
     RelNode rel = super.visit(other);
     return rel.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall call) {
-            return MatchCall.isScore(call) ? withIndex(call, rel) : super.visitCall(call);
-          }
-        });
+        Rewrites.calls(call -> MatchCall.isScore(call) ? withIndex(call, rel) : null));
   }
 
   private RexNode withIndex(RexCall call, RelNode rel) {

@@ -1,20 +1,19 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.storage.catalog.Catalog;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -115,28 +114,19 @@ record MatchedRows(AccessPath path, MatchCall match, @Nullable BigDecimal least)
                   builder.makeLiteral(least, found.getType(), true)));
     }
     RexShuttle moved =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            return reference.getIndex() == score
+        Rewrites.columns(reference ->
+            reference.getIndex() == score
                 ? found
-                : new RexInputRef(places.indexOf(reference.getIndex()), reference.getType());
-          }
-        };
-    return LogicalProject.create(
-        search, List.of(), moved.apply(scored), replaced.getRowType().getFieldNames(), Set.of());
+                : new RexInputRef(places.indexOf(reference.getIndex()), reference.getType()));
+    return Plans.projectAs(search, moved.apply(scored), replaced);
   }
 
   private List<RexNode> scored(List<RexNode> expressions, int score, Catalog catalog) {
     RexShuttle shuttle =
-        new RexShuttle() {
-          @Override
-          public RexNode visitCall(RexCall call) {
-            return match.equals(MatchCall.of(call, path, catalog))
+        Rewrites.calls(call ->
+            match.equals(MatchCall.of(call, path, catalog))
                 ? new RexInputRef(score, call.getType())
-                : super.visitCall(call);
-          }
-        };
+                : null);
     return shuttle.apply(expressions);
   }
 }

@@ -23,7 +23,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,11 +163,7 @@ public final class PolicyPlanner {
 
     String text = CanonicalText.of(node); // before binding, which may rewrite the tree
     SqlSelect values =
-        Selects.of(
-            SqlParserPos.ZERO,
-            SqlNodeList.of(node),
-            StatementScope.source(table, table.name().name()),
-            null);
+        Selects.of(List.of(node), StatementScope.source(table, table.name().name()), null);
     var type = scope.queries().columns(values).getFirst().type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
       throw StatementErrors.at(

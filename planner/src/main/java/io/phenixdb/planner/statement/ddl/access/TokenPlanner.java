@@ -21,7 +21,6 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Plans CREATE TOKEN. Stateless. */
 public final class TokenPlanner {
@@ -44,7 +43,7 @@ public final class TokenPlanner {
         clauses.tables().stream().map(name -> relation((SqlIdentifier) name, scope)).toList(),
         clauses.actions().stream().map(name -> action((SqlIdentifier) name)).toList(),
         clauses.settings().stream().map(name -> CatalogNames.text((SqlIdentifier) name)).toList(),
-        scope.queries().query(Selects.of(SqlParserPos.ZERO, values, null, null)));
+        scope.queries().query(Selects.of(values, null, null)));
   }
 
   private static QualifiedName relation(SqlIdentifier name, DdlScope scope) {

@@ -276,7 +276,7 @@ public final class AlterTablePlanner {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "column \"" + column.name() + "\" is not generated");
     }
-    draft.columns.set(ordinal, ColumnChanges.generated(column, null));
+    draft.columns.set(ordinal, column.generatedAs(null));
   }
 
   private Command ofView(AlterTable statement, ViewDefinition view) {

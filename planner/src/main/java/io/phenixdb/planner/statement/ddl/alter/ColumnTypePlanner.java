@@ -1,10 +1,7 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
-import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.TunerMarks;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
@@ -13,6 +10,7 @@ import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.SequencePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -40,7 +38,6 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlShuttle;
 
 /** Plans ALTER COLUMN ... TYPE. */
 final class ColumnTypePlanner {
@@ -195,7 +192,7 @@ final class ColumnTypePlanner {
     SqlNode value = Trees.name(alteration.converted.add(ordinal, column));
     SqlNode using = set.using();
     if (using != null) {
-      SqlNode bare = requireNonNull(using.accept(new UnqualifiedColumns(draft.name.name())));
+      SqlNode bare = Calls.unqualified(using, draft.name.name());
       value = renamed(bare, column.name());
     }
     alteration.fill(set, column.name(), value, null);
@@ -205,16 +202,12 @@ final class ColumnTypePlanner {
 
   /** An expression that reads the old values of a column. */
   private static SqlNode renamed(SqlNode expression, String column) {
-    return requireNonNull(
-        expression.accept(
-            new SqlShuttle() {
-              @Override
-              public SqlNode visit(SqlIdentifier name) {
-                return name.isSimple() && name.getSimple().equals(column)
-                    ? new SqlIdentifier(ConvertedColumns.old(column), name.getParserPosition())
-                    : name;
-              }
-            }));
+    return Calls.withNames(
+        expression,
+        name ->
+            name.names.equals(List.of(column))
+                ? name.setName(0, ConvertedColumns.old(column))
+                : name);
   }
 
   /**

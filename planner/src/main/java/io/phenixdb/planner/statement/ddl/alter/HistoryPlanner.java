@@ -2,7 +2,6 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.AlterVersioning;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.IndexedColumns;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
@@ -87,7 +86,7 @@ final class HistoryPlanner {
         if (column.isHidden()) {
           IndexedColumns.free(scope, draft, i);
         } else {
-          draft.columns.set(i, ColumnChanges.generated(column, null));
+          draft.columns.set(i, column.generatedAs(null));
         }
       }
     }

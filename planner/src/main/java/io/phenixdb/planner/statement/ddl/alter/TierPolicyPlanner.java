@@ -23,7 +23,6 @@ import io.phenixdb.parser.ddl.alter.AddTierPolicy;
 import io.phenixdb.parser.ddl.alter.DropTierPolicy;
 import io.phenixdb.parser.tier.ExplainTierPolicy;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
-import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.tiering.TierRules;
@@ -47,11 +46,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** Plans ADD TIER POLICY, DROP TIER POLICY and EXPLAIN TIER POLICY. */
@@ -141,22 +137,8 @@ public final class TierPolicyPlanner {
     if (node == null) {
       return null;
     }
-    DdlScope.requireNoParameters(node, "a tier policy");
-    SqlNode refused =
-        node.accept(
-            new SqlBasicVisitor<@Nullable SqlNode>() {
-              @Override
-              public @Nullable SqlNode visit(SqlCall call) {
-                if (call.isA(SqlKind.QUERY)) {
-                  throw StatementErrors.unsupported(
-                      call, "a tier policy cannot hold a subquery", "use the table's own columns");
-                }
-                return super.visit(call);
-              }
-            });
-    assert refused == null : refused;
     String name = table.name().name();
-    SqlNode bare = Objects.requireNonNull(node.accept(new UnqualifiedColumns(name)));
+    SqlNode bare = DdlScope.overOneRow(node, name, "a tier policy");
     String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
     DataType type = scope.queries().expression(bare, table, name).type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {

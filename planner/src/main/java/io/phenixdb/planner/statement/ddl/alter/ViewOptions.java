@@ -8,7 +8,6 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.statement.dml.ChangeableQueries;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition.CheckOption;
@@ -36,8 +35,7 @@ public final class ViewOptions {
    */
   public static ViewDefinition set(ViewDefinition view, SqlNodeList options, SqlNode name) {
     ViewDefinition changed = changed(view, options, false);
-    if (changed.check() != null
-        && ChangeableQueries.obstacle(StoredSql.query(view.sql())) instanceof String obstacle) {
+    if (changed.check() != null && ChangeableQueries.obstacle(view) instanceof String obstacle) {
       throw StatementErrors.unsupported(
           name,
           "WITH CHECK OPTION needs a view whose rows can be changed: " + obstacle,

@@ -19,7 +19,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.ForeignTable;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
@@ -125,15 +124,7 @@ public final class ForeignTablePlanner {
       // Local names that begin with $ belong to hidden columns.
       String local = (each.name().startsWith("$") ? "_" : "") + localName(login, each.name());
       ColumnDefinition column =
-          new ColumnDefinition(
-              draft.columns.size(),
-              local,
-              each.type(),
-              !each.notNull(),
-              null,
-              IdentityKind.NONE,
-              0,
-              null);
+          new ColumnDefinition(draft.columns.size(), local, each.type(), !each.notNull());
       draft.columns.add(column);
       foreign = foreign.withOptions(column, Map.of(ForeignOption.COLUMN_NAME.text(), each.name()));
     }

@@ -7,6 +7,7 @@ import io.phenixdb.parser.graph.VertexTable;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -19,7 +20,6 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Plans ALTER PROPERTY GRAPH: the definition as it is, as text, is parsed, altered and planned like
@@ -80,7 +80,7 @@ public final class AlterGraphPlanner {
   private static SqlNodeList added(SqlNodeList before, SqlNodeList more) {
     List<SqlNode> all = new ArrayList<>(before.getList());
     all.addAll(more.getList());
-    return new SqlNodeList(all, SqlParserPos.ZERO);
+    return Trees.list(all);
   }
 
   private Command dropVertexTables(
@@ -110,7 +110,7 @@ public final class AlterGraphPlanner {
         edges.add(edge);
       }
     }
-    return replaced(statement, now, vertices, new SqlNodeList(edges, SqlParserPos.ZERO));
+    return replaced(statement, now, vertices, Trees.list(edges));
   }
 
   /** The aliases that the statement names, each one of those there are. */
@@ -130,9 +130,7 @@ public final class AlterGraphPlanner {
   }
 
   private static SqlNodeList without(SqlNodeList elements, Set<String> dropped) {
-    return new SqlNodeList(
-        elements.stream().filter(node -> !dropped.contains(alias(node))).toList(),
-        SqlParserPos.ZERO);
+    return Trees.list(elements.stream().filter(node -> !dropped.contains(alias(node))).toList());
   }
 
   private static Set<String> aliases(SqlNodeList elements) {

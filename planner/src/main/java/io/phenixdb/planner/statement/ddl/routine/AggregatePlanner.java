@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans one CREATE AGGREGATE. */
@@ -157,7 +156,7 @@ public final class AggregatePlanner {
                 .unrestrictedIn(
                     scope.catalog().after(List.of(new CatalogChange.PutFunction(draft)))))
         .queries()
-        .columns(Selects.of(SqlParserPos.ZERO, Trees.list(List.of(call)), null, null))
+        .columns(Selects.of(List.of(call), null, null))
         .getFirst()
         .type()
         .toString();

@@ -23,9 +23,7 @@ import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlUtil;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CALL and DO. Stateless. */
@@ -81,7 +79,7 @@ public final class CallPlanner {
   }
 
   private static SqlNode select(List<SqlNode> items) {
-    return Selects.of(SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), null, null);
+    return Selects.of(items, null, null);
   }
 
   /** Plans DO. */

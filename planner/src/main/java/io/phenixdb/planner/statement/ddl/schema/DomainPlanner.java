@@ -24,7 +24,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -103,9 +102,7 @@ public final class DomainPlanner {
           constraint, SqlState.SYNTAX_ERROR, "a domain has NOT NULL and CHECK constraints only");
     }
     TableDraft draft = new TableDraft(scope.newId(), domain.name());
-    draft.columns.add(
-        new ColumnDefinition(
-            0, TypeDefinition.VALUE, domain.type(), true, null, IdentityKind.NONE, 0, null));
+    draft.columns.add(new ColumnDefinition(0, TypeDefinition.VALUE, domain.type(), true));
     draft.checks.addAll(domain.checks());
     new ConstraintPlanner(scope).add(draft, constraint, null);
     CheckDefinition planned = draft.checks.removeLast();

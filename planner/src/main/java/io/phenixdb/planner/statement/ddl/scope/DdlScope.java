@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.statement.definition.Definitions;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -15,10 +16,11 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,16 +116,25 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
     if (node == null) {
       return;
     }
-    node.accept(
-        new SqlBasicVisitor<@Nullable Void>() {
-          @Override
-          public @Nullable Void visit(SqlDynamicParam param) {
-            throw StatementErrors.at(
-                param,
-                SqlState.UNDEFINED_PARAMETER,
-                what + " cannot hold a parameter; write the value");
-          }
-        });
+    for (SqlNode param : Calls.find(node, SqlDynamicParam.class, _ -> true)) {
+      throw StatementErrors.at(
+          param, SqlState.UNDEFINED_PARAMETER, what + " cannot hold a parameter; write the value");
+    }
+  }
+
+  /**
+   * An expression over one row of a table as it is stored; 42P02 for a parameter, 0A000 for a
+   * subquery.
+   */
+  public static SqlNode overOneRow(SqlNode expression, String table, String what) {
+    requireNoParameters(expression, what);
+    for (SqlCall call : Calls.in(expression)) {
+      if (call.isA(SqlKind.QUERY)) {
+        throw StatementErrors.unsupported(
+            call, what + " cannot hold a subquery", "read columns of the row alone");
+      }
+    }
+    return Calls.unqualified(expression, table);
   }
 
   /** A definition that changes the catalog. */

@@ -36,19 +36,12 @@ public final class KeyTypes {
    * types, decimals of one scale, else one and the same kind.
    */
   public static boolean areComparable(DataType left, DataType right) {
-    if (isInteger(left) && isInteger(right)) {
+    if (Casts.isInteger(left) && Casts.isInteger(right)) {
       return true;
     }
     return (left.kind() == right.kind()
             && left.extension() == right.extension()
             && (left.scale() == right.scale() || left.extension() != null))
         || (left.isCharacter() && right.isCharacter());
-  }
-
-  private static boolean isInteger(DataType type) {
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> true;
-      default -> false;
-    };
   }
 }

@@ -16,130 +16,33 @@ public final class ColumnChanges {
 
   /** The column with or without NOT NULL. */
   public static ColumnDefinition nullable(ColumnDefinition column, boolean nullable) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        nullable,
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
+    return declared(column, column.id(), column.name(), nullable);
   }
 
   /** The column by another name. */
   public static ColumnDefinition named(ColumnDefinition column, String name) {
-    return new ColumnDefinition(
-        column.id(),
-        name,
-        column.type(),
-        column.nullable(),
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
+    return declared(column, column.id(), name, column.nullable());
   }
 
   /** The column under another id: one with values of its own. */
   public static ColumnDefinition numbered(ColumnDefinition column, int id) {
-    return new ColumnDefinition(
-        id,
-        column.name(),
-        column.type(),
-        column.nullable(),
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        null,
-        column.collation(),
-        column.declaredType());
+    return declared(column, id, column.name(), column.nullable()).withInitial(null);
   }
 
   /** The column with another type; it is of no domain then. */
   public static ColumnDefinition typed(ColumnDefinition column, DataType type) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        type,
-        column.nullable(),
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        0,
-        column.initial(),
-        column.collation(),
-        column.declaredType());
+    return column.withType(type).withDomain(0);
   }
 
   /** The column with another default, or none. */
   public static ColumnDefinition defaulted(ColumnDefinition column, @Nullable String defaultSql) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        column.nullable(),
-        defaultSql,
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
+    return filled(column, defaultSql, column.identity(), column.sequenceId());
   }
 
   /** The column as an identity over a sequence. */
   public static ColumnDefinition identified(
       ColumnDefinition column, IdentityKind kind, long sequenceId) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        column.nullable(),
-        column.defaultSql(),
-        kind,
-        sequenceId,
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
-  }
-
-  /** The column with the expression that computes it, or none. */
-  public static ColumnDefinition generated(
-      ColumnDefinition column, @Nullable String generationSql) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        column.nullable(),
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        generationSql,
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType());
+    return filled(column, column.defaultSql(), kind, sequenceId);
   }
 
   /**
@@ -166,5 +69,41 @@ public final class ColumnChanges {
               && to.precision() >= from.precision();
       default -> false;
     };
+  }
+
+  private static ColumnDefinition declared(
+      ColumnDefinition column, int id, String name, boolean nullable) {
+    return new ColumnDefinition(
+        id,
+        name,
+        column.type(),
+        nullable,
+        column.defaultSql(),
+        column.identity(),
+        column.sequenceId(),
+        column.comment(),
+        column.generationSql(),
+        column.domainId(),
+        column.initial(),
+        column.collation(),
+        column.declaredType());
+  }
+
+  private static ColumnDefinition filled(
+      ColumnDefinition column, @Nullable String defaultSql, IdentityKind kind, long sequenceId) {
+    return new ColumnDefinition(
+        column.id(),
+        column.name(),
+        column.type(),
+        column.nullable(),
+        defaultSql,
+        kind,
+        sequenceId,
+        column.comment(),
+        column.generationSql(),
+        column.domainId(),
+        column.initial(),
+        column.collation(),
+        column.declaredType());
   }
 }

@@ -107,20 +107,10 @@ public final class ColumnPlanner {
       }
       boolean time = node.rowTime() != null;
       ColumnDefinition column =
-          new ColumnDefinition(
-              columnId,
-              name,
-              type,
-              !properties.notNull() && !time,
-              null,
-              IdentityKind.NONE,
-              0,
-              null,
-              null,
-              domainId);
+          new ColumnDefinition(columnId, name, type, !properties.notNull() && !time)
+              .withDomain(domainId);
       draft.columns.add(
-          ColumnChanges.generated(
-              column,
+          column.generatedAs(
               time
                   ? VersioningPlanner.generation(generation, type)
                   : GenerationPlanner.text(generation, draft.name.name())));
@@ -129,17 +119,9 @@ public final class ColumnPlanner {
     if (identity == null) {
       String defaultSql = defaultText(defaultValue, type);
       draft.columns.add(
-          new ColumnDefinition(
-              columnId,
-              name,
-              type,
-              !properties.notNull(),
-              defaultSql,
-              IdentityKind.NONE,
-              0,
-              null,
-              null,
-              domainId));
+          ColumnChanges.defaulted(
+                  new ColumnDefinition(columnId, name, type, !properties.notNull()), defaultSql)
+              .withDomain(domainId));
       return;
     }
     if (defaultValue != null) {

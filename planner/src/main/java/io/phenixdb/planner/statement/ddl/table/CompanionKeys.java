@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -74,12 +72,7 @@ public final class CompanionKeys {
     for (int i = 0; i < targets.size(); i++) {
       SqlNode own = Trees.name(draft.columns.get(key.columns().get(i)).name());
       SqlNode value =
-          new SqlCase(
-              SqlParserPos.ZERO,
-              null,
-              SqlNodeList.of(SqlStdOperatorTable.IS_NOT_NULL.createCall(SqlParserPos.ZERO, own)),
-              SqlNodeList.of(compared(own, targets.get(i), nullsNotDistinct)),
-              SqlLiteral.createNull(SqlParserPos.ZERO));
+          Trees.when(Trees.isNotNull(own), compared(own, targets.get(i), nullsNotDistinct), null);
       int ordinal = new IndexedColumns(scope, draft).kept(value, ColumnDefinition.REFERENCE_KEY);
       names.add(draft.columns.get(ordinal).name());
     }

@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
-import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -16,16 +16,11 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /** Plans PRIMARY KEY, UNIQUE, CHECK and FOREIGN KEY constraints. */
@@ -155,11 +150,10 @@ public final class ConstraintPlanner {
 
   private void addCheck(TableDraft draft, TableConstraint constraint, @Nullable String column) {
     SqlNode condition = requireNonNull(constraint.condition());
-    DdlScope.requireNoParameters(condition, "a CHECK constraint");
-    Set<String> columns = new LinkedHashSet<>();
-    condition.accept(new ColumnCollector(columns));
+    List<String> columns =
+        Calls.names(condition).stream().map(CatalogNames::last).distinct().toList();
     TableDefinition table = draft.definition();
-    SqlNode bare = requireNonNull(condition.accept(new UnqualifiedColumns(draft.name.name())));
+    SqlNode bare = DdlScope.overOneRow(condition, draft.name.name(), "a CHECK constraint");
     String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
     DataType type = scope.queries().expression(bare, table, draft.name.name()).type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
@@ -175,7 +169,7 @@ public final class ConstraintPlanner {
           "a check of a partitioned table holds for its partitions: it cannot be NO INHERIT");
     }
     List<String> named =
-        column != null ? List.of(column) : columns.size() == 1 ? List.copyOf(columns) : List.of();
+        column != null ? List.of(column) : columns.size() == 1 ? columns : List.of();
     draft.checks.add(
         new CheckDefinition(
             name(draft, constraint, named, "check"), text, false, constraint.timing().noInherit()));
@@ -196,29 +190,5 @@ public final class ConstraintPlanner {
           "constraint \"" + name + "\" of table \"" + draft.name.name() + "\" already exists");
     }
     return name;
-  }
-
-  /** Collects the columns that a condition names; refuses subqueries. */
-  private static final class ColumnCollector extends SqlBasicVisitor<@Nullable Void> {
-    private final Set<String> columns;
-
-    ColumnCollector(Set<String> columns) {
-      this.columns = columns;
-    }
-
-    @Override
-    public @Nullable Void visit(SqlIdentifier id) {
-      columns.add(CatalogNames.last(id));
-      return null;
-    }
-
-    @Override
-    public @Nullable Void visit(SqlCall call) {
-      if (call.getKind().belongsTo(SqlKind.QUERY)) {
-        throw StatementErrors.unsupported(
-            call, "a CHECK constraint cannot hold a subquery", "check the rows of one table alone");
-      }
-      return super.visit(call);
-    }
   }
 }

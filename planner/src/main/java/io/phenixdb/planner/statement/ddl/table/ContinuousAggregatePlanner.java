@@ -7,13 +7,12 @@ import io.phenixdb.planner.rewrite.time.AdditiveColumns;
 import io.phenixdb.planner.rewrite.time.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -41,17 +40,14 @@ public final class ContinuousAggregatePlanner {
     requireRepeatable();
     List<AdditiveColumn> additive = AdditiveColumns.of(query, this::type);
     for (int i = draft.columns.size(); i < additive.size(); i++) {
-      DataType type = type(StoredSql.expression(Objects.requireNonNull(additive.get(i).part())));
+      DataType type =
+          type(StoredExpression.of(draft.id, Objects.requireNonNull(additive.get(i).part())));
       draft.columns.add(
           new ColumnDefinition(
               draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElse(0) + 1,
               "$part" + i,
               type,
-              true,
-              null,
-              IdentityKind.NONE,
-              0,
-              null));
+              true));
     }
     ContinuousAggregate.Age every = length(refresh.every());
     if (every != null && (every.months() != 0 || every.micros() == 0)) {

@@ -3,27 +3,20 @@ package io.phenixdb.planner.statement.ddl.table;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.embedding.LaterEmbedding;
-import io.phenixdb.planner.logical.lookup.UnqualifiedColumns;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Objects;
 import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the expressions of generated columns. They read other columns of their row and nothing
@@ -43,10 +36,7 @@ public final class GenerationPlanner {
    * @throws io.phenixdb.storage.error.DatabaseException 0A000 for a subquery, 42P02 for a parameter
    */
   static String text(SqlNode expression, String tableName) {
-    DdlScope.requireNoParameters(expression, "a generated column");
-    expression.accept(new NoSubquery());
-    return CanonicalText.of(
-        Objects.requireNonNull(expression.accept(new UnqualifiedColumns(tableName))));
+    return CanonicalText.of(DdlScope.overOneRow(expression, tableName, "a generated column"));
   }
 
   /**
@@ -84,7 +74,7 @@ public final class GenerationPlanner {
           column,
           "its expression depends on more than the row: on the moment, the session or chance");
     }
-    int later = laterCalls(StoredSql.expression(Objects.requireNonNull(column.generationSql())));
+    int later = laterCalls(expression);
     boolean whole =
         LaterEmbedding.textOf(column) != null
             && expression instanceof Expression.Call call
@@ -101,14 +91,11 @@ public final class GenerationPlanner {
     }
   }
 
-  private static int laterCalls(@Nullable SqlNode node) {
-    return switch (node) {
-      case SqlCall call ->
-          (call.getOperator().getName().equalsIgnoreCase(LaterEmbedding.FUNCTION) ? 1 : 0)
-              + call.getOperandList().stream().mapToInt(GenerationPlanner::laterCalls).sum();
-      case SqlNodeList list -> list.stream().mapToInt(GenerationPlanner::laterCalls).sum();
-      case null, default -> 0;
-    };
+  private static int laterCalls(Expression value) {
+    boolean own =
+        value instanceof Expression.Call call && call.function() == SearchFunction.EMBED_LATER;
+    return (own ? 1 : 0)
+        + Operands.of(value).stream().mapToInt(GenerationPlanner::laterCalls).sum();
   }
 
   private static RuntimeException invalid(SqlNode place, ColumnDefinition column, String why) {
@@ -127,16 +114,5 @@ public final class GenerationPlanner {
     return scope
         .queries()
         .expression(StoredExpression.of(table.id(), sql), table, table.name().name());
-  }
-
-  private static final class NoSubquery extends SqlBasicVisitor<@Nullable Void> {
-    @Override
-    public @Nullable Void visit(SqlCall call) {
-      if (call.getKind().belongsTo(SqlKind.QUERY)) {
-        throw StatementErrors.unsupported(
-            call, "a generated column cannot hold a subquery", "read columns of the row alone");
-      }
-      return super.visit(call);
-    }
   }
 }

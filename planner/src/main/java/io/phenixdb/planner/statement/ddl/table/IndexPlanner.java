@@ -28,7 +28,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE INDEX over columns and expressions, of all rows or of some. */
@@ -170,7 +169,7 @@ public final class IndexPlanner {
     return new CreateIndex(
         statement.getParserPosition(),
         new CreateIndex.Clauses(
-            clauses.name() == null ? new SqlIdentifier(free, SqlParserPos.ZERO) : clauses.name(),
+            clauses.name() == null ? Trees.name(free) : clauses.name(),
             Trees.name(partition.table().name()),
             clauses.unique(),
             clauses.ifNotExists(),

@@ -6,12 +6,12 @@ import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.planner.catalog.embedding.LaterEmbedding;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -22,11 +22,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +150,9 @@ public final class IndexedColumns {
 
   /** The ordinal of the column that keeps an expression, which is made where there is none. */
   int kept(SqlNode expression, String prefix) {
-    String sql = withoutGenerated(GenerationPlanner.text(expression, draft.name.name()));
+    String sql =
+        CanonicalText.of(
+            withoutGenerated(DdlScope.overOneRow(expression, draft.name.name(), "an index")));
     for (int i = 0; i < draft.columns.size(); i++) {
       ColumnDefinition column = draft.columns.get(i);
       if (sql.equals(column.generationSql()) && column.name().startsWith(prefix)) {
@@ -168,12 +170,11 @@ public final class IndexedColumns {
     }
     long number = scope.newId();
     ColumnDefinition column =
-        ColumnChanges.generated(
-            hidden(
+        hidden(
                 prefix + number,
                 Math.toIntExact(ColumnPlanner.MAX_COLUMNS + number),
-                type.kind() == TypeKind.NULL ? DataType.VARCHAR : type),
-            sql);
+                type.kind() == TypeKind.NULL ? DataType.VARCHAR : type)
+            .generatedAs(sql);
     if (slot == draft.columns.size()) {
       draft.columns.add(column);
     } else {
@@ -184,7 +185,7 @@ public final class IndexedColumns {
   }
 
   private static ColumnDefinition hidden(String name, int id, DataType type) {
-    return new ColumnDefinition(id, name, type, true, null, IdentityKind.NONE, 0, null);
+    return new ColumnDefinition(id, name, type, true);
   }
 
   /** The place of a column that no index needs any more, or behind the last one. */
@@ -227,25 +228,21 @@ public final class IndexedColumns {
   }
 
   /** One generated column cannot read another, so an index computes such a value again. */
-  private String withoutGenerated(String sql) {
+  private SqlNode withoutGenerated(SqlNode expression) {
     TableDefinition table = draft.definition();
-    SqlShuttle inlining =
-        new SqlShuttle() {
-          @Override
-          public SqlNode visit(SqlIdentifier name) {
-            int ordinal = name.isSimple() ? table.columnOrdinal(name.getSimple()) : -1;
-            ColumnDefinition column = ordinal < 0 ? null : table.columns().get(ordinal);
-            if (column == null
-                || !column.isGenerated()
-                || LaterEmbedding.textOf(column) != null
-                || SystemVersioning.words(table, column) != null) {
-              return name;
-            }
-            return Trees.cast(
-                StoredSql.expression(Objects.requireNonNull(column.generationSql())),
-                column.type());
+    Function<SqlIdentifier, SqlNode> inlining =
+        name -> {
+          int ordinal = name.isSimple() ? table.columnOrdinal(name.getSimple()) : -1;
+          ColumnDefinition column = ordinal < 0 ? null : table.columns().get(ordinal);
+          if (column == null
+              || !column.isGenerated()
+              || LaterEmbedding.textOf(column) != null
+              || SystemVersioning.words(table, column) != null) {
+            return name;
           }
+          return Trees.cast(
+              StoredSql.expression(Objects.requireNonNull(column.generationSql())), column.type());
         };
-    return CanonicalText.of(Objects.requireNonNull(StoredSql.expression(sql).accept(inlining)));
+    return Calls.withNames(expression, inlining);
   }
 }

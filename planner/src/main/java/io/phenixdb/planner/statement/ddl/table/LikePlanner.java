@@ -101,7 +101,7 @@ final class LikePlanner {
     }
     return column.isHidden()
         ? IndexedColumns.freed(scope)
-        : ColumnChanges.nullable(ColumnChanges.generated(column, null), true);
+        : ColumnChanges.nullable(column.generatedAs(null), true);
   }
 
   private ColumnDefinition copy(ColumnDefinition column, List<CatalogChange> changes) {

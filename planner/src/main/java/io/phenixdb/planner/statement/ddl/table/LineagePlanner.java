@@ -44,15 +44,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
       }
       for (RowType.Field field : Objects.requireNonNull(type.type().row()).fields()) {
         draft.columns.add(
-            new ColumnDefinition(
-                    draft.columns.size(),
-                    field.name(),
-                    field.type(),
-                    true,
-                    null,
-                    IdentityKind.NONE,
-                    0,
-                    null)
+            new ColumnDefinition(draft.columns.size(), field.name(), field.type(), true)
                 .withDomain(field.domainId()));
       }
     }
@@ -137,8 +129,8 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
     ColumnDefinition column = ColumnChanges.nullable(own, own.nullable() && inherited.nullable());
     return own.isGenerated() || own.defaultSql() != null || own.identity() != IdentityKind.NONE
         ? column
-        : ColumnChanges.generated(
-            ColumnChanges.defaulted(column, inherited.defaultSql()), inherited.generationSql());
+        : ColumnChanges.defaulted(column, inherited.defaultSql())
+            .generatedAs(inherited.generationSql());
   }
 
   /** Refuses a column that differs in its type from the parent's (42804). */

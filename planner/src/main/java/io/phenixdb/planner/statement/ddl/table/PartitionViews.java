@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** The views that stand for the partitions of a table. Stateless. */
 public final class PartitionViews {
@@ -26,8 +24,7 @@ public final class PartitionViews {
       TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
     SqlNode query =
         Selects.of(
-            SqlParserPos.ZERO,
-            SqlNodeList.of(Trees.star()),
+            List.of(Trees.star()),
             Trees.name(table.name()),
             new PartitionConditions(table).syntax(partition.viewId()));
     return new ViewDefinition(

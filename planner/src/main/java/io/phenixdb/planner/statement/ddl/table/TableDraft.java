@@ -6,7 +6,6 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignTable;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Lineage;
@@ -142,11 +141,7 @@ public final class TableDraft {
               columns.size(),
               names.get(i),
               type.kind() == TypeKind.NULL ? DataType.VARCHAR : type,
-              true,
-              null,
-              IdentityKind.NONE,
-              0,
-              null));
+              true));
     }
   }
 

@@ -8,7 +8,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -90,10 +89,8 @@ public final class VersioningPlanner {
   /** Appends a hidden column for one of the two times. */
   public static void append(TableDraft draft, String name, int columnId) {
     draft.columns.add(
-        ColumnChanges.generated(
-            new ColumnDefinition(
-                columnId, name, DataType.TIMESTAMP_TZ, false, null, IdentityKind.NONE, 0, null),
-            SystemVersioning.initialSql(DataType.TIMESTAMP_TZ)));
+        new ColumnDefinition(columnId, name, DataType.TIMESTAMP_TZ, false)
+            .generatedAs(SystemVersioning.initialSql(DataType.TIMESTAMP_TZ)));
   }
 
   /** Lets a table keep its history. */

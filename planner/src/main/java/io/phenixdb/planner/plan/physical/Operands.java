@@ -1,7 +1,6 @@
-package io.phenixdb.planner.lowering.distribute;
+package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
-import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,24 +11,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces the operands of expressions. Subqueries have none. Stateless. */
-final class Operands {
+public final class Operands {
   private Operands() {}
 
   /** The direct operands. */
-  static List<Expression> of(Expression expression) {
-    List<Expression> found = new ArrayList<>();
-    var unused =
-        replaced(
-            expression,
-            operand -> {
-              found.add(operand);
-              return operand;
-            });
-    return found;
+  public static List<Expression> of(Expression expression) {
+    return switch (expression) {
+      case Expression.Call call -> call.arguments();
+      case Expression.Cast cast -> List.of(cast.operand());
+      case Expression.Case choice ->
+          Stream.of(choice.conditions(), choice.results(), List.of(choice.otherwise()))
+              .flatMap(List::stream)
+              .toList();
+      case Expression.InList list ->
+          Stream.concat(Stream.of(list.operand()), list.values().stream()).toList();
+      default -> List.of();
+    };
   }
 
   /** The expression with its direct operands replaced; the same object if none has changed. */
-  static Expression replaced(Expression expression, UnaryOperator<Expression> replacement) {
+  public static Expression replaced(Expression expression, UnaryOperator<Expression> replacement) {
     boolean[] changed = {false};
     @SuppressWarnings("ReferenceEquality")
     UnaryOperator<Expression> each =
@@ -73,14 +74,14 @@ final class Operands {
   }
 
   /** Whether an expression is a subquery or has one at any depth. */
-  static boolean hasSubquery(Expression expression) {
+  public static boolean hasSubquery(Expression expression) {
     return expression instanceof Expression.ScalarSubquery
         || expression instanceof Expression.ExistsSubquery
         || of(expression).stream().anyMatch(Operands::hasSubquery);
   }
 
   /** The terms of nested calls of AND or of OR, in order; none for null. */
-  static List<Expression> terms(LogicOperator operator, @Nullable Expression condition) {
+  public static List<Expression> terms(LogicOperator operator, @Nullable Expression condition) {
     List<Expression> terms = new ArrayList<>();
     Deque<Expression> open = new ArrayDeque<>(Stream.ofNullable(condition).toList());
     while (!open.isEmpty()) {
@@ -95,7 +96,7 @@ final class Operands {
   }
 
   /** The conjunction of at least one condition. */
-  static Expression and(List<Expression> conditions) {
+  public static Expression and(List<Expression> conditions) {
     return conditions.size() == 1
         ? conditions.getFirst()
         : new Expression.Call(LogicOperator.AND, conditions, DataType.BOOLEAN);

@@ -1,0 +1,71 @@
+package io.phenixdb.planner.logical.convention;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/** Builds and copies logical operators. Stateless. */
+public final class Plans {
+  private Plans() {}
+
+  /** A copy of an operator over equivalent inputs. Its fields keep their names. */
+  public static RelNode replaced(RelNode rel, List<RelNode> inputs) {
+    RelNode copy = rel.copy(rel.getTraitSet(), rel.getInputs());
+    // An operator derives its row type once, from the inputs that it has at that time.
+    var unused = copy.getRowType();
+    for (int i = 0; i < inputs.size(); i++) {
+      copy.replaceInput(i, inputs.get(i));
+    }
+    return copy;
+  }
+
+  /** A projection; without names, its columns get generated ones. */
+  public static LogicalProject project(
+      RelNode input, List<? extends RexNode> values, @Nullable List<String> names) {
+    return LogicalProject.create(input, List.of(), values, names, Set.of());
+  }
+
+  /** A projection with the column names of the operator that it replaces. */
+  public static LogicalProject projectAs(
+      RelNode input, List<? extends RexNode> values, RelNode old) {
+    return project(input, values, old.getRowType().getFieldNames());
+  }
+
+  public static LogicalJoin join(RelNode left, JoinRelType type, RelNode right, RexNode on) {
+    return LogicalJoin.create(left, right, List.of(), on, Set.of(), type);
+  }
+
+  /** A filter or a join with a changed condition; the same object for anything else. */
+  public static RelNode withCondition(RelNode rel, UnaryOperator<RexNode> change) {
+    RexNode old =
+        rel instanceof Join join
+            ? join.getCondition()
+            : rel instanceof Filter filter ? filter.getCondition() : null;
+    RexNode condition = old == null ? null : change.apply(old);
+    if (condition == null || condition.equals(old)) {
+      return rel;
+    }
+    return rel instanceof Join join
+        ? join.copy(
+            join.getTraitSet(),
+            condition,
+            join.getLeft(),
+            join.getRight(),
+            join.getJoinType(),
+            join.isSemiJoinDone())
+        : ((Filter) rel).copy(rel.getTraitSet(), rel.getInput(0), condition);
+  }
+
+  /** Whether a plan has an operator of a type, outside of its subqueries. */
+  public static boolean has(RelNode plan, Class<? extends RelNode> type) {
+    return type.isInstance(plan) || plan.getInputs().stream().anyMatch(input -> has(input, type));
+  }
+}
