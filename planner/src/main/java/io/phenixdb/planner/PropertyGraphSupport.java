@@ -16,15 +16,9 @@ import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /** Wires the graph packages, changes and files into planning. */
-final class PropertyGraphSupport implements GraphSupport {
+record PropertyGraphSupport(FileTables files) implements GraphSupport {
   private static final List<RelOptRule> TABLE_FUNCTION_RULES =
       Stream.concat(Stream.of(ChangesRewriter.rule()), FileColumnsRule.all().stream()).toList();
-
-  private final FileTables files;
-
-  PropertyGraphSupport(FileTables files) {
-    this.files = files;
-  }
 
   @Override
   public SqlNode rewrite(SqlNode statement, PlanningContext context, QueryPlanning queries) {

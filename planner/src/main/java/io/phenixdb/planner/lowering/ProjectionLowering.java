@@ -12,12 +12,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
 
 /** Lowers projections and filters. Confined to one query. */
-final class ProjectionLowering {
-  private final RelLowering lowering;
-
-  ProjectionLowering(RelLowering lowering) {
-    this.lowering = lowering;
-  }
+record ProjectionLowering(RelLowering lowering) {
 
   PhysicalPlan filter(Filter filter) {
     return new PhysicalPlan.Filter(

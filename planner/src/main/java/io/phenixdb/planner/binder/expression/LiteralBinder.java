@@ -92,11 +92,8 @@ final class LiteralBinder {
       throw StatementErrors.at(
           literal,
           SqlState.INVALID_DATETIME_FORMAT,
-          "a "
-              + literal.tag
-              + " literal is longer than the limit of "
-              + MAX_DATETIME_CHARACTERS
-              + " characters");
+          "a %s literal is longer than the limit of %s characters"
+              .formatted(literal.tag, MAX_DATETIME_CHARACTERS));
     }
     if (literal.tag.equals("INTERVAL")) {
       return coercion.literals().interval(literal.getValue(), literal, false);

@@ -193,12 +193,8 @@ public final class UserFunctions {
             throw StatementErrors.at(
                 call,
                 SqlState.INVALID_OBJECT_DEFINITION,
-                "function "
-                    + function.name().name()
-                    + " declares "
-                    + function.columns().size()
-                    + " columns, but its query has "
-                    + columns.size());
+                "function %s declares %s columns, but its query has %s"
+                    .formatted(function.name().name(), function.columns().size(), columns.size()));
           }
           for (int i = 0; i < function.columns().size(); i++) {
             columns.set(i, cast(columns.get(i), function.columns().get(i).type(), call));

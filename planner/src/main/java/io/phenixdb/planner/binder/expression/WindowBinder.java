@@ -280,10 +280,8 @@ public final class WindowBinder {
     if (!fits && !Expressions.isFlexible(typed)) {
       throw StatementErrors.unsupported(
           node,
-          "RANGE with an offset of type "
-              + type
-              + " is not supported for a key of type "
-              + Expressions.typeOf(key),
+          "RANGE with an offset of type %s is not supported for a key of type %s"
+              .formatted(type, Expressions.typeOf(key)),
           null);
     }
     return typed;

@@ -174,13 +174,8 @@ final class CommonTables {
         throw StatementErrors.at(
             item.name,
             SqlState.INVALID_COLUMN_REFERENCE,
-            "WITH query \""
-                + item.name
-                + "\" has "
-                + query.columns().size()
-                + " columns, but "
-                + names.size()
-                + " are named");
+            "WITH query \"%s\" has %s columns, but %s are named"
+                .formatted(item.name, query.columns().size(), names.size()));
       }
       return query.renamed(names);
     }

@@ -105,11 +105,8 @@ final class TableFunctions {
       throw StatementErrors.at(
           item,
           SqlState.DATATYPE_MISMATCH,
-          "the function returns "
-              + given.size()
-              + " columns, but "
-              + declared.size()
-              + " are declared");
+          "the function returns %s columns, but %s are declared"
+              .formatted(given.size(), declared.size()));
     }
     List<String> names = declared.stream().map(column -> column.name().getSimple()).toList();
     List<RexNode> values =
@@ -203,10 +200,8 @@ final class TableFunctions {
           throw StatementErrors.at(
               call,
               SqlState.SYNTAX_ERROR,
-              name
-                  + " needs the columns of its rows: write "
-                  + name
-                  + "(...) AS t (a INT, b TEXT)");
+              "%s needs the columns of its rows: write %s(...) AS t (a INT, b TEXT)"
+                  .formatted(name, name));
       default -> null;
     };
   }

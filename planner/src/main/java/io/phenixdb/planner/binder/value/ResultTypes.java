@@ -138,13 +138,8 @@ final class ResultTypes {
       throw StatementErrors.at(
           place,
           SqlState.DATA_EXCEPTION,
-          name
-              + " of a vector of "
-              + given
-              + " dimensions would have "
-              + dimension
-              + "; a vector has 1 to "
-              + DataType.MAX_VECTOR_DIMENSION);
+          "%s of a vector of %s dimensions would have %s; a vector has 1 to %s"
+              .formatted(name, given, dimension, DataType.MAX_VECTOR_DIMENSION));
     }
     return DataType.vector(dimension, result.element());
   }

@@ -76,11 +76,8 @@ public final class Rows {
       throw StatementErrors.at(
           place,
           SqlState.WRONG_OBJECT_TYPE,
-          "a value of type "
-              + Expressions.typeName(row)
-              + " has no field "
-              + name
-              + ": it is not a row");
+          "a value of type %s has no field %s: it is not a row"
+              .formatted(Expressions.typeName(row), name));
     }
     int position = names(row).indexOf(name);
     if (position < 0) {

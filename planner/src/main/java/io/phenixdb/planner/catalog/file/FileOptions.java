@@ -105,10 +105,11 @@ public final class FileOptions {
     if (!others.isEmpty()) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
-          file
-              + " has no option "
-              + FileOption.list(others)
-              + (known.isEmpty() ? "" : "; there are " + FileOption.list(known)));
+          "%s has no option %s%s"
+              .formatted(
+                  file,
+                  FileOption.list(others),
+                  known.isEmpty() ? "" : "; there are " + FileOption.list(known)));
     }
   }
 

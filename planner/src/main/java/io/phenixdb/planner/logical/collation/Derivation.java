@@ -82,10 +82,10 @@ record Derivation(Strength strength, @Nullable Collation collation, List<Derivat
     if (strength == Strength.EXPLICIT) {
       throw new DatabaseException(
           SqlState.COLLATION_MISMATCH,
-          "collation mismatch between explicit collations "
-              + requireNonNull(collation).name().name()
-              + " and "
-              + requireNonNull(other.collation).name().name());
+          "collation mismatch between explicit collations %s and %s"
+              .formatted(
+                  requireNonNull(collation).name().name(),
+                  requireNonNull(other.collation).name().name()));
     }
     return new Derivation(Strength.CONFLICT, null);
   }

@@ -20,15 +20,9 @@ import org.apache.calcite.util.ImmutableBitSet;
  * independent, but no part of the plan has more combinations than rows. So the columns of a
  * dimension table have no more than that table has rows, however often a join repeats them.
  */
-final class DistinctRows {
+record DistinctRows(RelMetadataQuery estimates) {
   /** The share of the rows in which a computed field is taken to be distinct. */
   private static final double COMPUTED_SHARE = 0.1;
-
-  private final RelMetadataQuery estimates;
-
-  DistinctRows(RelMetadataQuery estimates) {
-    this.estimates = estimates;
-  }
 
   double of(RelNode rel, ImmutableBitSet fields) {
     if (fields.isEmpty()) {

@@ -19,19 +19,13 @@ import org.jspecify.annotations.Nullable;
  * more still; each returned row costs a copy. The rows of a set of inputs do not depend on the
  * order in which they are joined.
  */
-final class JoinCost {
+record JoinCost(JoinGraph graph) {
   private static final double HASH_A_ROW = 2;
   private static final double RETURN_A_ROW = 0.5;
   private static final double LOOK_A_ROW_UP = 3;
 
   /** As in the choice between lookup and hash: the table must have so many times the rows. */
   private static final double LOOKUP_ADVANTAGE = 4;
-
-  private final JoinGraph graph;
-
-  JoinCost(JoinGraph graph) {
-    this.graph = graph;
-  }
 
   JoinTree input(int index) {
     BitSet inputs = new BitSet();

@@ -19,20 +19,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>Parts that no condition connects are multiplied last, the smallest first.
  * </ol>
  */
-final class JoinOrderSearch {
+record JoinOrderSearch(JoinGraph graph, JoinCost cost) {
   /** Inputs up to which all orders are compared. */
   static final int MAX_EXHAUSTIVE = 10;
 
   /** Inputs up to which all pairs are compared at each step. */
   static final int MAX_GREEDY = 64;
-
-  private final JoinGraph graph;
-  private final JoinCost cost;
-
-  JoinOrderSearch(JoinGraph graph, JoinCost cost) {
-    this.graph = graph;
-    this.cost = cost;
-  }
 
   JoinTree search() {
     if (graph.size() <= MAX_EXHAUSTIVE) {

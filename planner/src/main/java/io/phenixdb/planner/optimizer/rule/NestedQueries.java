@@ -11,12 +11,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
 /** Rewrites a plan and the plans of all subqueries in its expressions, the innermost first. */
-final class NestedQueries {
-  private final UnaryOperator<RelNode> rewrite;
-
-  NestedQueries(UnaryOperator<RelNode> rewrite) {
-    this.rewrite = rewrite;
-  }
+record NestedQueries(UnaryOperator<RelNode> rewrite) {
 
   /** Whether a plan has a lateral join, or a subquery in an expression. */
   static boolean areIn(RelNode rel) {

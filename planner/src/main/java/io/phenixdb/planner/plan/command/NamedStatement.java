@@ -37,12 +37,8 @@ public record NamedStatement(
     if (arguments.size() != parameters) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR,
-          "statement \""
-              + name
-              + "\" takes "
-              + parameters
-              + " values and EXECUTE gives "
-              + arguments.size());
+          "statement \"%s\" takes %s values and EXECUTE gives %s"
+              .formatted(name, parameters, arguments.size()));
     }
     requireOrder(name, arguments);
     StringBuilder text = new StringBuilder(pieces.getFirst());

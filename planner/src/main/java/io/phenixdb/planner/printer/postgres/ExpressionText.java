@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Writes expressions, with parentheses around every operator unless it is pretty. Confined to one
  * text.
  */
-final class ExpressionText {
+record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   /** Functions that the parser makes of PostgreSQL's operators. */
   private static final Map<String, String> OPERATORS =
       Map.ofEntries(
@@ -57,16 +57,6 @@ final class ExpressionText {
 
   /** Functions that are words of the grammar there: in upper case, and never in quotes. */
   private static final Set<String> WORDS = Set.of("coalesce", "nullif", "greatest", "least");
-
-  private final ObjectNaming naming;
-  private final QueryText queries;
-  private final boolean pretty;
-
-  ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
-    this.pretty = pretty;
-    this.naming = naming;
-    this.queries = queries;
-  }
 
   String of(SqlNode node) {
     return switch (node) {

@@ -28,24 +28,12 @@ import org.jspecify.annotations.Nullable;
  * Plans the conditions that read several elements of a path: as expressions over a table that has a
  * column for each value that they read.
  */
-final class ComparisonPlanner {
+record ComparisonPlanner(
+    GraphPattern pattern, StepPlanner steps, QueryPlanning queries, GivenColumns given) {
   private static final String TABLE = "path elements";
   private static final long TABLE_ID = Long.MAX_VALUE;
   private static final String VALUE = "value";
   private static final String GIVEN = "given";
-
-  private final GraphPattern pattern;
-  private final StepPlanner steps;
-  private final QueryPlanning queries;
-  private final GivenColumns given;
-
-  ComparisonPlanner(
-      GraphPattern pattern, StepPlanner steps, QueryPlanning queries, GivenColumns given) {
-    this.pattern = pattern;
-    this.steps = steps;
-    this.queries = queries;
-    this.given = given;
-  }
 
   PathAutomaton.Comparison plan(PathShape.Comparison comparison) {
     return switch (comparison.kind()) {

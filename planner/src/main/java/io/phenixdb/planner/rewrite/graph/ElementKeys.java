@@ -15,12 +15,7 @@ import org.apache.calcite.sql.SqlNode;
  * VERTICES(p): the key column's type when all have one key column of one type, else VARCHAR. The
  * executor writes keys the same way.
  */
-final class ElementKeys {
-  private final ElementTables tables;
-
-  ElementKeys(ElementTables tables) {
-    this.tables = tables;
-  }
+record ElementKeys(ElementTables tables) {
 
   /** The common type of the keys of some element tables. */
   DataType commonType(ElementKind kind, Collection<Integer> positions) {

@@ -272,13 +272,13 @@ final class GraphAlgorithmRewriter {
       throw StatementErrors.at(
           value,
           SqlState.INVALID_ARGUMENT,
-          name
-              + " is "
-              + number
-              + "; it must be "
-              + (kind == Argument.FRACTION
-                  ? "between 0 and 1"
-                  : kind == Argument.COUNT ? "a whole number of at least 0" : "at least 0"));
+          "%s is %s; it must be %s"
+              .formatted(
+                  name,
+                  number,
+                  kind == Argument.FRACTION
+                      ? "between 0 and 1"
+                      : kind == Argument.COUNT ? "a whole number of at least 0" : "at least 0"));
     }
     return cast(value, kind == Argument.COUNT ? DataType.INTEGER : DataType.DOUBLE);
   }

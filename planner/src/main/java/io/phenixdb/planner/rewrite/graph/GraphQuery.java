@@ -26,19 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Writes one GRAPH_TABLE as a query: for each way to bind its variables to tables a SELECT over
  * their joins, all together by UNION ALL.
  */
-final class GraphQuery {
+record GraphQuery(GraphTable graphTable, ElementTables tables, OuterColumns outer) {
   /** The most ways to bind the variables of a pattern to tables and directions. */
   private static final int MAX_BINDINGS = 256;
-
-  private final GraphTable graphTable;
-  private final ElementTables tables;
-  private final OuterColumns outer;
-
-  GraphQuery(GraphTable graphTable, ElementTables tables, OuterColumns outer) {
-    this.graphTable = graphTable;
-    this.tables = tables;
-    this.outer = outer;
-  }
 
   SqlNode build() {
     GraphPattern pattern = new PatternReader(tables).read(graphTable);

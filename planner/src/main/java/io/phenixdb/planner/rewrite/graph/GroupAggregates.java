@@ -26,7 +26,7 @@ import org.apache.calcite.sql.SqlSelectKeyword;
 import org.jspecify.annotations.Nullable;
 
 /** Aggregates over group variables, as in {@code SUM(e.w)}. */
-final class GroupAggregates {
+record GroupAggregates(GraphPattern pattern, StepPlanner steps) {
   private static final Map<String, AggregateFunction> FUNCTIONS =
       Map.of(
           "COUNT", AggregateFunction.COUNT,
@@ -37,14 +37,6 @@ final class GroupAggregates {
           "LISTAGG", AggregateFunction.LISTAGG,
           "STRING_AGG", AggregateFunction.LISTAGG,
           "ARRAY_AGG", AggregateFunction.ARRAY_AGG);
-
-  private final GraphPattern pattern;
-  private final StepPlanner steps;
-
-  GroupAggregates(GraphPattern pattern, StepPlanner steps) {
-    this.pattern = pattern;
-    this.steps = steps;
-  }
 
   /** An aggregate and the paths whose elements it reads. */
   record Found(PatternLink link, PathOutput output) {

@@ -183,12 +183,7 @@ final class PatternExpressions extends SqlShuttle {
     return StatementErrors.at(
         id,
         SqlState.UNDEFINED_COLUMN,
-        "no "
-            + element.kind.word()
-            + " that "
-            + element.name
-            + " can be has a property \""
-            + name
-            + "\"");
+        "no %s that %s can be has a property \"%s\""
+            .formatted(element.kind.word(), element.name, name));
   }
 }

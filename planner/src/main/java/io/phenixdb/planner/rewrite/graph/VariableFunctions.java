@@ -163,12 +163,9 @@ final class VariableFunctions {
     return StatementErrors.at(
         argument,
         SqlState.UNDEFINED_COLUMN,
-        call.getOperator().getName().toUpperCase(Locale.ROOT)
-            + " needs a "
-            + what
-            + "; "
-            + argument.getSimple()
-            + " is none");
+        "%s needs a %s; %s is none"
+            .formatted(
+                call.getOperator().getName().toUpperCase(Locale.ROOT), what, argument.getSimple()));
   }
 
   private SqlNode elementId(SqlCall call, ElementVariable element) {

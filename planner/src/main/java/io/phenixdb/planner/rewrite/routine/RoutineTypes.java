@@ -25,15 +25,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the types that routines declare. Confined to one statement. */
-public final class RoutineTypes {
-  private final PlanningContext context;
-  private final QueryPlanning queries;
-
-  /** Resolves names as a statement does. */
-  public RoutineTypes(PlanningContext context, QueryPlanning queries) {
-    this.context = context;
-    this.queries = queries;
-  }
+public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
 
   /**
    * The type of a text: a type of SQL, {@code record}, a table or view with or without {@code

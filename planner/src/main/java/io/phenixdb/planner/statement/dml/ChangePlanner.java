@@ -34,12 +34,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Plans UPDATE and DELETE: a query for the row ids, and for the new rows or the old ones. */
-final class ChangePlanner {
-  private final StatementScope scope;
-
-  ChangePlanner(StatementScope scope) {
-    this.scope = scope;
-  }
+record ChangePlanner(StatementScope scope) {
 
   PlannedStatement.Modification update(UpdateStatement statement) {
     TargetTable target =

@@ -39,17 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans ON CONFLICT: which key it is about, and the new row over the existing and the proposed one.
  */
-final class ConflictPlanner {
+record ConflictPlanner(StatementScope scope, TargetTable target) {
   private static final String EXCLUDED = "excluded";
   private static final int HIDDEN_COLUMNS = HiddenColumns.PSEUDO_COLUMNS.size();
-
-  private final StatementScope scope;
-  private final TargetTable target;
-
-  ConflictPlanner(StatementScope scope, TargetTable target) {
-    this.scope = scope;
-    this.target = target;
-  }
 
   ModifyPlan.OnConflict plan(ConflictClause clause) {
     int key = strictest(key(clause));
@@ -163,10 +155,8 @@ final class ConflictPlanner {
       throw StatementErrors.at(
           constraint,
           SqlState.UNDEFINED_OBJECT,
-          "table "
-              + target.definition().name().name()
-              + " has no unique constraint "
-              + constraint.getSimple());
+          "table %s has no unique constraint %s"
+              .formatted(target.definition().name().name(), constraint.getSimple()));
     }
     if (clause.columns() == null) {
       return -1;

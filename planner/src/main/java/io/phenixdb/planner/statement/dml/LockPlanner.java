@@ -36,12 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Plans SELECT ... FOR UPDATE and FOR SHARE: a query for the rows, in the order in which they are
  * locked.
  */
-final class LockPlanner {
-  private final StatementScope scope;
-
-  LockPlanner(StatementScope scope) {
-    this.scope = scope;
-  }
+record LockPlanner(StatementScope scope) {
 
   Modification plan(RowLock lock) {
     SqlNode from = requireNonNull(lock.select().getFrom());

@@ -8,18 +8,12 @@ import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
 
 /** Guesses how many paths an expansion finds for each start, from row counts. */
-final class PathFanout {
+record PathFanout(PlanningContext context) {
   /** A condition on edges lets this share pass. */
   private static final double CONDITION_SHARE = 0.5;
 
   /** Lengths beyond this count as this. */
   private static final int MAX_HOPS = 6;
-
-  private final PlanningContext context;
-
-  PathFanout(PlanningContext context) {
-    this.context = context;
-  }
 
   double of(PathExpandFunction function, boolean destinationGiven) {
     PathSpecification path = function.path();

@@ -19,12 +19,7 @@ import org.apache.calcite.rex.RexNode;
  * Guesses the rows of a chain of joins along keys: a join with the whole key of a table finds at
  * most one row there, where Calcite's guess multiplies both sides.
  */
-final class RowEstimate {
-  private final RelMetadataQuery query;
-
-  RowEstimate(RelMetadataQuery query) {
-    this.query = query;
-  }
+record RowEstimate(RelMetadataQuery query) {
 
   double of(RelNode rel) {
     RelNode node = rel.stripped();

@@ -22,13 +22,7 @@ import org.apache.calcite.rex.RexUtil;
  * Project(distance(CAST(t.v AS HALFVEC(3)), q))   =&gt;   Project(distance(t.$expression_7, q))
  * </pre>
  */
-public final class KeptVectors {
-  private final PlanLowering lowering;
-
-  /** For a query before its unused columns are trimmed. */
-  public KeptVectors(PlanLowering lowering) {
-    this.lowering = lowering;
-  }
+public record KeptVectors(PlanLowering lowering) {
 
   /** The query with those columns in the place of their expressions. */
   public RelNode rewrite(RelNode rel) {

@@ -23,18 +23,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the condition on the columns of an index from a filter over a table's columns. */
-final class KeyConditions {
+record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
   private static final Expression BACKSLASH =
       new Expression.Constant(new byte[] {'\\'}, DataType.VARCHAR);
-
-  private final TableDefinition table;
-  private final List<Integer> indexColumns;
-
-  /** For an index over the columns with these ordinals. */
-  KeyConditions(TableDefinition table, List<Integer> indexColumns) {
-    this.table = table;
-    this.indexColumns = indexColumns;
-  }
 
   /** What a filter implies; {@link KeyCondition#TRUE} when it says nothing about the index. */
   KeyCondition of(Expression filter) {

@@ -26,16 +26,7 @@ import org.jspecify.annotations.Nullable;
  *                                  Values(1, 2)
  * </pre>
  */
-final class KeyListLowering {
-  private final AccessPath path;
-  private final AccessPathLowering access;
-  private final PlanLowering lowering;
-
-  KeyListLowering(AccessPath path, AccessPathLowering access, PlanLowering lowering) {
-    this.path = path;
-    this.access = access;
-    this.lowering = lowering;
-  }
+record KeyListLowering(AccessPath path, AccessPathLowering access, PlanLowering lowering) {
 
   /** The lookups in a unique key or one of some indexes, or null. */
   @Nullable PhysicalPlan lower(RelNode rel, List<LookupIndex> indexes) {

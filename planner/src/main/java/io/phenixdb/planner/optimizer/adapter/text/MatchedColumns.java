@@ -135,10 +135,7 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
             .collect(Collectors.joining(", "));
     throw new DatabaseException(
         SqlState.UNDEFINED_OBJECT,
-        "MATCH needs a full-text index over exactly these columns: CREATE FULLTEXT INDEX ON "
-            + table.name()
-            + " ("
-            + names
-            + ")");
+        "MATCH needs a full-text index over exactly these columns: CREATE FULLTEXT INDEX ON %s (%s)"
+            .formatted(table.name(), names));
   }
 }

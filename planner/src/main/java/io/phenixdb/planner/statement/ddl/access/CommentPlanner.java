@@ -99,10 +99,9 @@ public final class CommentPlanner {
     return StatementErrors.at(
         name,
         state,
-        statement.object().words().toLowerCase(Locale.ROOT)
-            + " \""
-            + CatalogNames.text(name)
-            + "\" does not exist");
+        "%s \"%s\" does not exist"
+            .formatted(
+                statement.object().words().toLowerCase(Locale.ROOT), CatalogNames.text(name)));
   }
 
   private CatalogChange ofTable() {

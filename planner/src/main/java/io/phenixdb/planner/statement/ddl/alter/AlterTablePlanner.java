@@ -82,13 +82,7 @@ import org.jspecify.annotations.Nullable;
  * an UPDATE of the rows that it concerns, which runs after the change in the same transaction and
  * raises what any update would.
  */
-public final class AlterTablePlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public AlterTablePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record AlterTablePlanner(DdlScope scope) {
 
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {

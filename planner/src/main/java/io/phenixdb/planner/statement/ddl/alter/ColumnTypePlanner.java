@@ -40,12 +40,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans ALTER COLUMN ... TYPE. */
-final class ColumnTypePlanner {
-  private final DdlScope scope;
-
-  ColumnTypePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record ColumnTypePlanner(DdlScope scope) {
 
   /** A change that keeps every stored value as it is, or one that computes all anew. */
   void change(Alteration alteration, SetColumnType set) {
@@ -167,10 +162,8 @@ final class ColumnTypePlanner {
     if ((column.identity() != IdentityKind.NONE && !integer) || column.isGenerated()) {
       throw StatementErrors.unsupported(
           set,
-          "column \""
-              + column.name()
-              + "\" is an identity or generated: its values cannot be"
-              + " converted",
+          "column \"%s\" is an identity or generated: its values cannot be converted"
+              .formatted(column.name()),
           "add a column of the new type, fill it and drop the old one");
     }
     List<TableDefinition> referring = new ArrayList<>(scope.referring(draft.id));
@@ -181,11 +174,8 @@ final class ColumnTypePlanner {
       if (needed) {
         throw StatementErrors.unsupported(
             set,
-            "a foreign key of table "
-                + other.name()
-                + " refers to column \""
-                + column.name()
-                + "\"",
+            "a foreign key of table %s refers to column \"%s\""
+                .formatted(other.name(), column.name()),
             "drop the foreign key first");
       }
     }

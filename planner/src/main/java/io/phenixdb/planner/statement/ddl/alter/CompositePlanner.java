@@ -32,13 +32,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
 /** Plans composite types. */
-public final class CompositePlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public CompositePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record CompositePlanner(DdlScope scope) {
 
   /** Plans CREATE TYPE ... AS (...). */
   public Command create(CreateComposite statement) {

@@ -22,11 +22,8 @@ final class ConstraintStates {
       throw StatementErrors.at(
           action,
           SqlState.UNDEFINED_OBJECT,
-          "constraint \""
-              + name
-              + "\" of table \""
-              + alteration.draft.name.name()
-              + "\" does not exist");
+          "constraint \"%s\" of table \"%s\" does not exist"
+              .formatted(name, alteration.draft.name.name()));
     }
   }
 

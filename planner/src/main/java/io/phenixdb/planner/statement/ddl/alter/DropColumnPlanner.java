@@ -30,13 +30,7 @@ import java.util.Set;
  * objects need of it goes with CASCADE only. The ordinals behind the column move up by one in the
  * table's own definition and its indexes; the catalog moves those of other objects.
  */
-public final class DropColumnPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public DropColumnPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record DropColumnPlanner(DdlScope scope) {
 
   /** Adds the loss of a column, and of what it takes along, to an alteration. */
   public void drop(Alteration alteration, DropColumn drop) {
@@ -84,11 +78,8 @@ public final class DropColumnPlanner {
         throw StatementErrors.at(
             drop.column(),
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "column "
-                + column.name()
-                + " cannot be dropped: "
-                + other.name()
-                + " is generated from it",
+            "column %s cannot be dropped: %s is generated from it"
+                .formatted(column.name(), other.name()),
             "drop that column first");
       }
       kept.add(i);

@@ -20,12 +20,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Plans ALTER TABLE DROP CONSTRAINT. */
-final class DropConstraintPlanner {
-  private final DdlScope scope;
-
-  DropConstraintPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record DropConstraintPlanner(DdlScope scope) {
 
   void drop(Alteration alteration, DropConstraint drop) {
     TableDraft draft = alteration.draft;

@@ -19,12 +19,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans ADD, SET and DROP SYSTEM VERSIONING. */
-final class HistoryPlanner {
-  private final DdlScope scope;
-
-  HistoryPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record HistoryPlanner(DdlScope scope) {
 
   void alter(Alteration alteration, AlterVersioning alter) {
     TableDraft draft = alteration.draft;

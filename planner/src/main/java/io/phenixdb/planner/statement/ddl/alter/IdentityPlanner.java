@@ -23,12 +23,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans what ALTER COLUMN does to the identity of a column. */
-final class IdentityPlanner {
-  private final DdlScope scope;
-
-  IdentityPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record IdentityPlanner(DdlScope scope) {
 
   void alter(Alteration alteration, AlterIdentity action) {
     int ordinal = CatalogNames.column(alteration.draft.definition(), action.column());

@@ -23,8 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** Plans REINDEX and the renaming of indexes. Either drops an index and builds it again. */
-public final class IndexRenewal {
-  private final DdlScope scope;
+public record IndexRenewal(DdlScope scope) {
 
   /** An index of any kind. */
   private record Index(
@@ -34,11 +33,6 @@ public final class IndexRenewal {
           && catalog.table(comment.ownerId()) instanceof TableDefinition table
           && table.name().schema().equals(name.schema());
     }
-  }
-
-  /** Plans with the catalog and the names of a statement. */
-  public IndexRenewal(DdlScope scope) {
-    this.scope = scope;
   }
 
   /** Plans REINDEX. The index of a constraint is a part of its table and is left as it is. */

@@ -29,12 +29,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans RENAME COLUMN, RENAME TO and SET SCHEMA. Stored texts follow when the command is bound. */
-final class RenamePlanner {
-  private final DdlScope scope;
-
-  RenamePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record RenamePlanner(DdlScope scope) {
 
   void column(Alteration alteration, RenameColumn rename) {
     TableDraft draft = alteration.draft;

@@ -52,12 +52,8 @@ public record StoredRowValues(
   private DatabaseException refusal(TableDefinition table, String reason) {
     return StatementErrors.unsupported(
         place,
-        "the attributes of type "
-            + type.name()
-            + " cannot change while table "
-            + table.name()
-            + " "
-            + reason,
+        "the attributes of type %s cannot change while table %s %s"
+            .formatted(type.name(), table.name(), reason),
         null);
   }
 

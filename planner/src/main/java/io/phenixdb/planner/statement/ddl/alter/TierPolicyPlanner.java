@@ -51,13 +51,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans ADD TIER POLICY, DROP TIER POLICY and EXPLAIN TIER POLICY. */
-public final class TierPolicyPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public TierPolicyPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record TierPolicyPlanner(DdlScope scope) {
 
   /** The policies of a table as the actions before have left them. */
   private Stream<TierPolicy> known(Alteration alteration) {

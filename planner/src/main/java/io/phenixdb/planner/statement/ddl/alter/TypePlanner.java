@@ -23,15 +23,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans enumerations, and the renaming of all types that users have defined. */
-public final class TypePlanner {
+public record TypePlanner(DdlScope scope) {
   private static final int MAX_LABEL_CHARACTERS = 63;
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public TypePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /** Plans CREATE TYPE ... AS ENUM. */
   public Command create(CreateEnum statement) {

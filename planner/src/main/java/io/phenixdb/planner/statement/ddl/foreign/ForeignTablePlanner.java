@@ -31,13 +31,7 @@ import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** Plans CREATE FOREIGN TABLE and IMPORT FOREIGN SCHEMA. Both need USAGE on the server. */
-public final class ForeignTablePlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public ForeignTablePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record ForeignTablePlanner(DdlScope scope) {
 
   /** Plans CREATE FOREIGN TABLE. The source is not asked. */
   public Command create(CreateForeignTable statement) {

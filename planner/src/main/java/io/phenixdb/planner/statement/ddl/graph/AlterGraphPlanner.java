@@ -25,13 +25,7 @@ import org.apache.calcite.sql.SqlNodeList;
  * Plans ALTER PROPERTY GRAPH: the definition as it is, as text, is parsed, altered and planned like
  * a CREATE OR REPLACE, so that every rule of a definition holds for what comes out.
  */
-public final class AlterGraphPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public AlterGraphPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record AlterGraphPlanner(DdlScope scope) {
 
   /** Plans ALTER PROPERTY GRAPH. */
   public Command plan(AlterPropertyGraph statement) {

@@ -145,13 +145,8 @@ final class GraphLabels {
       throw StatementErrors.at(
           place,
           SqlState.INVALID_OBJECT_DEFINITION,
-          "label \""
-              + label.name()
-              + "\" has the properties "
-              + before.keySet()
-              + " on one element table and "
-              + types.keySet()
-              + " on another",
+          "label \"%s\" has the properties %s on one element table and %s on another"
+              .formatted(label.name(), before.keySet(), types.keySet()),
           "list the same properties, or use two labels");
     }
     types.forEach((name, type) -> {
@@ -160,15 +155,8 @@ final class GraphLabels {
         throw StatementErrors.at(
             place,
             SqlState.DATATYPE_MISMATCH,
-            "property \""
-                + name
-                + "\" of label \""
-                + label.name()
-                + "\" is "
-                + other
-                + " on one element table and "
-                + type
-                + " on another");
+            "property \"%s\" of label \"%s\" is %s on one element table and %s on another"
+                .formatted(name, label.name(), other, type));
       }
     });
   }

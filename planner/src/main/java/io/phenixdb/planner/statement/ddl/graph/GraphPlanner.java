@@ -222,14 +222,8 @@ public final class GraphPlanner {
         throw StatementErrors.at(
             node,
             SqlState.DATATYPE_MISMATCH,
-            "column \""
-                + edge.columns().get(columns.get(i)).name()
-                + "\" is "
-                + own
-                + ", the key column of \""
-                + vertex.alias()
-                + "\" that it refers to is "
-                + other);
+            "column \"%s\" is %s, the key column of \"%s\" that it refers to is %s"
+                .formatted(edge.columns().get(columns.get(i)).name(), own, vertex.alias(), other));
       }
     }
     return new End(position, columns);
@@ -310,13 +304,8 @@ public final class GraphPlanner {
     return StatementErrors.at(
         node,
         SqlState.INVALID_OBJECT_DEFINITION,
-        "table \""
-            + edge.name().name()
-            + "\" has "
-            + how
-            + " to the key of \""
-            + vertex.alias()
-            + "\"",
+        "table \"%s\" has %s to the key of \"%s\""
+            .formatted(edge.name().name(), how, vertex.alias()),
         "write " + words + " KEY (columns) REFERENCES " + vertex.alias());
   }
 }

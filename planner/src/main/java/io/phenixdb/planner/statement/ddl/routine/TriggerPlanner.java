@@ -20,13 +20,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TRIGGER and DROP TRIGGER. */
-public final class TriggerPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public TriggerPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record TriggerPlanner(DdlScope scope) {
 
   /** Plans CREATE TRIGGER. */
   public Command create(CreateTrigger statement) {

@@ -21,16 +21,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
 /** Plans CREATE COLLATION . */
-public final class CollationPlanner {
+public record CollationPlanner(DdlScope scope) {
   private static final Set<String> OPTIONS =
       Set.of("locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public CollationPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /** Plans CREATE COLLATION. */
   public Command create(CreateCollation statement) {

@@ -38,13 +38,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans CREATE DOMAIN and ALTER DOMAIN. */
-public final class DomainPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public DomainPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record DomainPlanner(DdlScope scope) {
 
   /** Plans CREATE DOMAIN. */
   public Command create(CreateDomain statement) {

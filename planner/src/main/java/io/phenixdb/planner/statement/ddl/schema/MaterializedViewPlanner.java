@@ -29,13 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Plans materialized views: tables that a query fills and nobody else writes. Everything that reads
  * a table reads them, and they take indexes.
  */
-public final class MaterializedViewPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public MaterializedViewPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record MaterializedViewPlanner(DdlScope scope) {
 
   /** Plans CREATE MATERIALIZED VIEW. */
   public Command create(CreateMaterializedView statement) {

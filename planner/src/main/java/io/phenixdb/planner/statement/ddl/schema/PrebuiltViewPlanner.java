@@ -31,12 +31,7 @@ import org.apache.calcite.sql.SqlNode;
  * Plans CREATE MATERIALIZED VIEW ... ON PREBUILT TABLE: a table becomes a materialized view and
  * keeps its rows, indexes, owner and privileges. Dumps restore materialized views this way.
  */
-final class PrebuiltViewPlanner {
-  private final DdlScope scope;
-
-  PrebuiltViewPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record PrebuiltViewPlanner(DdlScope scope) {
 
   Command plan(CreateMaterializedView statement) {
     CreateMaterializedView.Clauses clauses = statement.clauses();

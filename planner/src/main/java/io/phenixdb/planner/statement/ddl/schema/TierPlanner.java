@@ -23,13 +23,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE TIER and ALTER TIER. */
-public final class TierPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public TierPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record TierPlanner(DdlScope scope) {
 
   /** Plans CREATE TIER. */
   public Command plan(CreateTier statement) {

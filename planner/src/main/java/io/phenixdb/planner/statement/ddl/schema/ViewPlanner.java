@@ -18,13 +18,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE VIEW. */
-public final class ViewPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public ViewPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record ViewPlanner(DdlScope scope) {
 
   /** Plans CREATE VIEW. */
   public Command plan(CreateView statement) {

@@ -41,13 +41,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans COPY FROM and TO. */
-public final class CopyPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public CopyPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record CopyPlanner(DdlScope scope) {
 
   /** Plans COPY. */
   public PlannedStatement plan(CopyStatement statement) {

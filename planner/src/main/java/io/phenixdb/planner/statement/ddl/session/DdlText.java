@@ -54,13 +54,7 @@ import org.jspecify.annotations.Nullable;
  * Writes catalog definitions as the statements that create them; parsing and planning the text
  * gives an equal definition but for ids. Immutable.
  */
-public final class DdlText {
-  private final Catalog catalog;
-
-  /** A writer that looks names up in a catalog. */
-  public DdlText(Catalog catalog) {
-    this.catalog = catalog;
-  }
+public record DdlText(Catalog catalog) {
 
   /** {@code CREATE TABLE}, or {@code CREATE MATERIALIZED VIEW}. */
   public String of(TableDefinition table) {

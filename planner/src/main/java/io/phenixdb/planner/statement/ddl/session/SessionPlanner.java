@@ -42,13 +42,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans transactions and settings. */
-public final class SessionPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public SessionPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record SessionPlanner(DdlScope scope) {
 
   /** Plans BEGIN. */
   public static Command begin(BeginTransaction statement) {

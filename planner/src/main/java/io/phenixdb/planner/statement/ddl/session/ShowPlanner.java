@@ -48,7 +48,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Plans DESCRIBE, SHOW of listings and SHOW CREATE as queries over the system tables. */
-public final class ShowPlanner {
+public record ShowPlanner(DdlScope scope) {
   private static final List<String> INDEX_COLUMNS =
       List.of("schema_name", "table_name", "index_name", "index_kind", "is_unique");
   private static final List<String> DESCRIBED_COLUMNS =
@@ -60,13 +60,6 @@ public final class ShowPlanner {
           "column_default",
           "column_key",
           "column_comment");
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public ShowPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /** Plans SHOW of a listing, as a query. */
   public PlannedStatement show(ShowObjects statement) {
@@ -265,10 +258,10 @@ public final class ShowPlanner {
       throw StatementErrors.at(
           statement.name(),
           SqlState.UNDEFINED_OBJECT,
-          statement.object().words().toLowerCase(java.util.Locale.ROOT)
-              + " \""
-              + CatalogNames.text(statement.name())
-              + "\" does not exist");
+          "%s \"%s\" does not exist"
+              .formatted(
+                  statement.object().words().toLowerCase(java.util.Locale.ROOT),
+                  CatalogNames.text(statement.name())));
     }
     return object;
   }

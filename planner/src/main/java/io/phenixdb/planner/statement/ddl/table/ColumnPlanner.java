@@ -36,16 +36,9 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
 /** Plans columns: types, defaults and identities. */
-public final class ColumnPlanner {
+public record ColumnPlanner(DdlScope scope) {
   /** The most columns of a table. */
   public static final int MAX_COLUMNS = 1_600;
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public ColumnPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /**
    * Appends a column to a draft.
@@ -164,11 +157,8 @@ public final class ColumnPlanner {
           throw StatementErrors.at(
               place,
               SqlState.INVALID_ARGUMENT,
-              "identity column \""
-                  + name
-                  + "\" has type "
-                  + type
-                  + "; it must be SMALLINT, INTEGER or BIGINT");
+              "identity column \"%s\" has type %s; it must be SMALLINT, INTEGER or BIGINT"
+                  .formatted(name, type));
     }
     List<String> named = options.name();
     QualifiedName sequenceName =

@@ -21,12 +21,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans FOREIGN KEY constraints: finds the key that they refer to. */
-final class ForeignKeyPlanner {
-  private final DdlScope scope;
-
-  ForeignKeyPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+record ForeignKeyPlanner(DdlScope scope) {
 
   /** Adds a foreign key to a draft; a reference to the draft's own name refers to the draft. */
   void add(TableDraft draft, TableConstraint constraint) {
@@ -136,12 +131,8 @@ final class ForeignKeyPlanner {
         throw StatementErrors.at(
             constraint,
             SqlState.DATATYPE_MISMATCH,
-            "foreign key column \""
-                + draft.columns.get(columns.get(i)).name()
-                + "\" is "
-                + own
-                + ", the column that it refers to is "
-                + other);
+            "foreign key column \"%s\" is %s, the column that it refers to is %s"
+                .formatted(draft.columns.get(columns.get(i)).name(), own, other));
       }
     }
   }

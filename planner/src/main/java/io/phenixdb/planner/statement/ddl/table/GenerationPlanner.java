@@ -22,13 +22,7 @@ import org.apache.calcite.sql.SqlNode;
  * Plans the expressions of generated columns. They read other columns of their row and nothing
  * else, so that what was stored stays true.
  */
-public final class GenerationPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public GenerationPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record GenerationPlanner(DdlScope scope) {
 
   /**
    * The canonical text of an expression, without the table's own name before columns.
@@ -60,12 +54,8 @@ public final class GenerationPlanner {
       throw StatementErrors.at(
           place,
           SqlState.DATATYPE_MISMATCH,
-          "column \""
-              + column.name()
-              + "\" is "
-              + column.type()
-              + " but its expression is "
-              + expression.type(),
+          "column \"%s\" is %s but its expression is %s"
+              .formatted(column.name(), column.type(), expression.type()),
           "write a CAST");
     }
     if (!Immutability.isImmutable(expression)) {

@@ -22,16 +22,7 @@ import org.apache.calcite.sql.SqlNode;
 /**
  * Plans an exclusion constraint or a deferrable key, each of which an index stands for. Used once.
  */
-final class IndexConstraintPlanner {
-  private final DdlScope scope;
-  private final TableDraft draft;
-  private final TableConstraint constraint;
-
-  IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint constraint) {
-    this.scope = scope;
-    this.draft = draft;
-    this.constraint = constraint;
-  }
+record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint constraint) {
 
   /** Adds a deferrable PRIMARY KEY or UNIQUE. */
   void addKey() {

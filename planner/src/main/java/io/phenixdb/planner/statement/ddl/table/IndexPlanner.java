@@ -31,7 +31,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE INDEX over columns and expressions, of all rows or of some. */
-public final class IndexPlanner {
+public record IndexPlanner(DdlScope scope) {
   /** Operator classes of PostgreSQL for the order that an index has anyway. */
   private static final Pattern ORDER =
       Pattern.compile(
@@ -49,13 +49,6 @@ public final class IndexPlanner {
 
   /** Operator classes of gin for JSON and arrays. */
   private static final Set<String> OF_TERMS = Set.of("jsonb_ops", "jsonb_path_ops", "array_ops");
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public IndexPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /** Plans CREATE INDEX. */
   public Command plan(CreateIndex statement) {

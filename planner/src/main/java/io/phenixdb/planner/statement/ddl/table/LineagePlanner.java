@@ -187,11 +187,8 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
       throw StatementErrors.at(
           place,
           SqlState.DUPLICATE_OBJECT,
-          "constraint \""
-              + inherited.name()
-              + "\" of table "
-              + table.name()
-              + " differs from that of its parent");
+          "constraint \"%s\" of table %s differs from that of its parent"
+              .formatted(inherited.name(), table.name()));
     }
     return own != null;
   }

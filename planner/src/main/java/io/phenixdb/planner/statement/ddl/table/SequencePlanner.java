@@ -24,13 +24,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE SEQUENCE and the sequences of identity columns. */
-public final class SequencePlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public SequencePlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record SequencePlanner(DdlScope scope) {
 
   /** Plans CREATE SEQUENCE. */
   public Command plan(CreateSequence statement) {

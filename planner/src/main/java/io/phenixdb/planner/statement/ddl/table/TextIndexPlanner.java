@@ -26,13 +26,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE FULLTEXT INDEX. */
-public final class TextIndexPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public TextIndexPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record TextIndexPlanner(DdlScope scope) {
 
   /** Plans CREATE INDEX ... USING gin over a column with the words of texts. */
   Command plan(CreateIndex statement, SqlIdentifier column) {
@@ -76,10 +70,8 @@ public final class TextIndexPlanner {
         throw StatementErrors.at(
             names.get(i),
             SqlState.DATATYPE_MISMATCH,
-            "a full-text index needs columns of text; \""
-                + column.name()
-                + "\" is "
-                + column.type());
+            "a full-text index needs columns of text; \"%s\" is %s"
+                .formatted(column.name(), column.type()));
       }
     }
     return columns;

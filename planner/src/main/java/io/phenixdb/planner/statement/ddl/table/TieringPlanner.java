@@ -42,10 +42,8 @@ public final class TieringPlanner {
           throw StatementErrors.at(
               clause.column(),
               SqlState.DATATYPE_MISMATCH,
-              "rows are tiered by a DATE or TIMESTAMP column; \""
-                  + draft.columns.get(column).name()
-                  + "\" is "
-                  + type);
+              "rows are tiered by a DATE or TIMESTAMP column; \"%s\" is %s"
+                  .formatted(draft.columns.get(column).name(), type));
     }
     return new TieringDefinition(column, steps(clause.steps()));
   }

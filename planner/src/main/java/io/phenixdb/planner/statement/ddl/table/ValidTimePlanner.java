@@ -53,10 +53,8 @@ public final class ValidTimePlanner {
           throw StatementErrors.at(
               period.start(),
               SqlState.DATATYPE_MISMATCH,
-              "a period is made of DATE or TIMESTAMP columns; \""
-                  + draft.columns.get(start).name()
-                  + "\" is "
-                  + type);
+              "a period is made of DATE or TIMESTAMP columns; \"%s\" is %s"
+                  .formatted(draft.columns.get(start).name(), type));
     }
     if (start == end || !type.equals(draft.columns.get(end).type())) {
       throw StatementErrors.at(

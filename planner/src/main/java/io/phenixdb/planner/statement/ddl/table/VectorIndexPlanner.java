@@ -26,16 +26,9 @@ import org.apache.calcite.sql.SqlNumericLiteral;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE VECTOR INDEX and pgvector's spelling of it. */
-public final class VectorIndexPlanner {
+public record VectorIndexPlanner(DdlScope scope) {
   /** The recall that an index aims for when its definition names none, in percent. */
   private static final int DEFAULT_ACCURACY_PERCENT = 95;
-
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public VectorIndexPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
 
   /** Plans CREATE VECTOR INDEX. */
   public Command plan(CreateVectorIndex statement) {
@@ -52,10 +45,8 @@ public final class VectorIndexPlanner {
       throw StatementErrors.at(
           clauses.column(),
           SqlState.DATATYPE_MISMATCH,
-          "a vector index needs a VECTOR column; \""
-              + draft.columns.get(column).title()
-              + "\" is "
-              + type);
+          "a vector index needs a VECTOR column; \"%s\" is %s"
+              .formatted(draft.columns.get(column).title(), type));
     }
 
     QualifiedName name = new IndexPlanner(scope).name(clauses.name(), table, columns.words());
@@ -104,10 +95,8 @@ public final class VectorIndexPlanner {
         throw StatementErrors.at(
             names.get(i),
             SqlState.DATATYPE_MISMATCH,
-            "INCLUDE takes scalar columns; \""
-                + table.columns().get(columns.get(i)).name()
-                + "\" is "
-                + type);
+            "INCLUDE takes scalar columns; \"%s\" is %s"
+                .formatted(table.columns().get(columns.get(i)).name(), type));
       }
     }
     return columns;

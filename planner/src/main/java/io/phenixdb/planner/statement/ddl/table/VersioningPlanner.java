@@ -17,13 +17,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans WITH SYSTEM VERSIONING: where a table keeps its history, and the columns that it needs. */
-public final class VersioningPlanner {
-  private final DdlScope scope;
-
-  /** Plans with the catalog and the names of a statement. */
-  public VersioningPlanner(DdlScope scope) {
-    this.scope = scope;
-  }
+public record VersioningPlanner(DdlScope scope) {
 
   /** Gives a new table, whose columns are complete, what its statement says of history. */
   void add(TableDraft draft, CreateTable statement) {
