@@ -99,23 +99,26 @@ final class JoinLowering {
 
   /** A semi- or anti-join with few left rows: these are hashed, and marked by the right ones. */
   private PhysicalPlan turnedExistence() {
+    return turned(
+        join.getJoinType() == JoinRelType.SEMI ? JoinKind.RIGHT_SEMI : JoinKind.RIGHT_ANTI,
+        lowering.columns(join.getRowType()));
+  }
+
+  /** A hash join whose sides have changed places. */
+  private PhysicalPlan turned(JoinKind kind, List<PlanColumn> columns) {
     List<Expression> left = expressions(keys.left());
     List<Expression> right = expressions(keys.right());
     List<DataType> types = keyTypes(left, right);
     int rightWidth = join.getRight().getRowType().getFieldCount();
-    List<RexNode> turnedRest = new ArrayList<>();
-    keys.rest()
-        .forEach(
-            conjunct -> turnedRest.add(conjunct.accept(Rewrites.swapped(leftWidth, rightWidth))));
     return new PhysicalPlan.HashJoin(
         lowering.lower(join.getRight()),
         lowering.lower(join.getLeft()),
-        join.getJoinType() == JoinRelType.SEMI ? JoinKind.RIGHT_SEMI : JoinKind.RIGHT_ANTI,
+        kind,
         cast(right, types),
         cast(left, types),
         keys.nullSafe(),
-        condition(turnedRest),
-        lowering.columns(join.getRowType()),
+        condition(Rewrites.swapped(leftWidth, rightWidth).apply(keys.rest())),
+        columns,
         lowering.notes(join));
   }
 
@@ -194,36 +197,20 @@ final class JoinLowering {
    * of columns.
    */
   private PhysicalPlan swapped() {
-    List<Expression> left = expressions(keys.left());
-    List<Expression> right = expressions(keys.right());
-    List<DataType> types = keyTypes(left, right);
     List<PlanColumn> columns = lowering.columns(join.getRowType());
     int rightWidth = columns.size() - leftWidth;
     List<PlanColumn> turnedColumns = new ArrayList<>(columns.subList(leftWidth, columns.size()));
     turnedColumns.addAll(columns.subList(0, leftWidth));
-    List<RexNode> turnedRest = new ArrayList<>();
-    keys.rest()
-        .forEach(
-            conjunct -> turnedRest.add(conjunct.accept(Rewrites.swapped(leftWidth, rightWidth))));
-    PhysicalPlan turned =
-        new PhysicalPlan.HashJoin(
-            lowering.lower(join.getRight()),
-            lowering.lower(join.getLeft()),
-            switch (kind()) {
-              case LEFT -> JoinKind.RIGHT;
-              case RIGHT -> JoinKind.LEFT;
-              default -> kind();
-            },
-            cast(right, types),
-            cast(left, types),
-            keys.nullSafe(),
-            condition(turnedRest),
-            turnedColumns,
-            lowering.notes(join));
+    JoinKind kind =
+        switch (kind()) {
+          case LEFT -> JoinKind.RIGHT;
+          case RIGHT -> JoinKind.LEFT;
+          default -> kind();
+        };
     List<Integer> order = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       order.add(i < leftWidth ? i + rightWidth : i - leftWidth);
     }
-    return ProjectionLowering.picked(turned, order, columns);
+    return ProjectionLowering.picked(turned(kind, turnedColumns), order, columns);
   }
 }

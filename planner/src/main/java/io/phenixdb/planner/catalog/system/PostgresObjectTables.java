@@ -112,6 +112,6 @@ final class PostgresObjectTables {
   private PostgresObjectTables() {}
 
   static List<SystemTable> tables() {
-    return PostgresTables.read(TABLES);
+    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
   }
 }

@@ -44,6 +44,6 @@ final class PostgresOperatorTables {
   private PostgresOperatorTables() {}
 
   static List<SystemTable> tables() {
-    return PostgresTables.read(TABLES);
+    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
   }
 }

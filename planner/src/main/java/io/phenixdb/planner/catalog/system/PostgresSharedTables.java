@@ -114,6 +114,6 @@ final class PostgresSharedTables {
   private PostgresSharedTables() {}
 
   static List<SystemTable> tables() {
-    return PostgresTables.read(TABLES);
+    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
   }
 }

@@ -1,14 +1,5 @@
 package io.phenixdb.planner.catalog.system;
 
-import static io.phenixdb.planner.catalog.system.SystemColumns.bigint;
-import static io.phenixdb.planner.catalog.system.SystemColumns.flag;
-import static io.phenixdb.planner.catalog.system.SystemColumns.integer;
-import static io.phenixdb.planner.catalog.system.SystemColumns.real;
-import static io.phenixdb.planner.catalog.system.SystemColumns.text;
-import static io.phenixdb.planner.catalog.system.SystemColumns.time;
-
-import io.phenixdb.planner.catalog.system.SystemTable.Column;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,465 +7,158 @@ import java.util.List;
  * carry JDBC's own codes, so that a driver selects and renames but never computes.
  */
 final class SysTables {
+  private static final String OBJECTS =
+      """
+      tables open: schema_name text, table_name text, table_type text, remarks text,
+        object_id int8, estimated_rows int8
+      columns open: schema_name text, table_name text, column_name text, ordinal_position int4,
+        data_type int4, type_name text, column_size int4, decimal_digits int4,
+        num_prec_radix int4, nullable int4, remarks text, column_def text, char_octet_length int4,
+        is_nullable text, is_autoincrement text, is_generatedcolumn text
+      functions open: function_name text, function_kind text, category text, remarks text
+      enum_labels open: type_schema text, type_name text, position int4, label text
+      type_info open: type_name text, data_type int4, precision int4, literal_prefix text,
+        literal_suffix text, create_params text, nullable int4, case_sensitive bool,
+        searchable int4, unsigned_attribute bool, fixed_prec_scale bool, auto_increment bool,
+        local_type_name text, minimum_scale int4, maximum_scale int4, num_prec_radix int4
+      """;
+
+  private static final String KEYS =
+      """
+      indexes open: schema_name text, index_name text, table_name text, index_kind text,
+        is_unique bool, object_id int8
+      index_columns open: schema_name text, table_name text, index_name text, non_unique bool,
+        index_type int4, ordinal_position int4, column_name text, asc_or_desc text,
+        cardinality int8, filter_condition text
+      primary_keys open: schema_name text, table_name text, column_name text, key_seq int4,
+        pk_name text
+      foreign_keys open: pk_schema_name text, pk_table_name text, pk_column_name text,
+        fk_schema_name text, fk_table_name text, fk_column_name text, key_seq int4,
+        update_rule int4, delete_rule int4, fk_name text, pk_name text, deferrability int4
+      vector_indexes open: schema_name text, index_name text, table_name text, column_name text,
+        method text, distance text, dimension int4, target_accuracy int4, included_columns text,
+        options text, entries int8, memory_bytes int8, state text, build_percent float8,
+        measured_accuracy float8, search_effort int4, gpu text
+      """;
+
+  private static final String ENGINE =
+      """
+      tiers open: tier text, schema_name text, table_name text, row_count int8, bytes int8,
+        segments int4, waiting_bytes int8, monthly_cost float8
+      mirrors: tier text, schema_name text, table_name text, location text, row_count int8,
+        bytes int8, files int4, as_of timestamp, problem text
+      embeddings: schema_name text, table_name text, column_name text, waiting int8, filled int8,
+        failures int8, next_try timestamp, problem text
+      encryption open: encrypted bool, complete bool, master_key text, key_location text,
+        schemas_with_keys text
+      nodes open: node_id text, address text, role text, this_node bool, last_log_index int8
+      continuous_aggregates open: schema_name text, view_name text, source_table text,
+        additive bool, state text, stale_spans int8, lag_millis int8, refreshed_at timestamp,
+        refresh_rows int8, refresh_millis float8, final_before timestamp, error text
+      upkeep_failures: schema_name text, table_name text, task text, sqlstate text, error text,
+        attempts int8, failing_since timestamp, last_attempt timestamp
+      dump: step int8, statement text, rows_query text, warning text
+      replication open: node_id text, role text, state text, stored_index int8,
+        applied_index int8, lag_entries int8, lag_millis int8, silent_millis int8
+      segments: schema_name text, table_name text, segment_id int8, tier text, row_count int8,
+        deleted_rows int8, bytes int8, state text, codec text, created_at timestamp, location text
+      sessions: session_id int8, user_name text, schema_name text, application_name text,
+        state text, in_transaction bool, isolation text, connected_at timestamp, statements int8,
+        transaction_started_at timestamp, waiting_for text, waiting_since timestamp,
+        blocked_by text
+      statements: session_id int8, user_name text, statement_text text, started_at timestamp,
+        elapsed_millis int8, rows_done int8, rows_total int8
+      recent_statements: session_id int8, user_name text, statement_text text,
+        started_at timestamp, elapsed_micros int8, sql_state text, message text, plan text
+      metrics open: name text, tags text, statistic text, metric_value float8
+      audit: event_number int8, happened_at timestamp, kind text, actor text, detail text,
+        hash text
+      access_events: happened_at timestamp, elapsed_micros int8, session_id int8,
+        transaction_id int8, schema_name text, table_name text, hot_rows int8, warm_rows int8,
+        cold_rows int8, row_ids text
+      learned_edges: schema_name text, graph_name text, edge_table text, source_key text,
+        destination_key text, probability float8, weight float8, times_used int8,
+        last_used timestamp
+      settings open: name text, default_setting text, description text, setting text, source text,
+        system_setting text, context text, pending_restart bool
+      """;
+
+  private static final String HEAT =
+      """
+      heat_map_segment: schema_name text, table_name text, segment_id int8, tier text,
+        row_count int8, bytes int8, lookups int8, scans int8, last_read timestamp, heat text
+      shards: shard int4, ring_share float8, row_count int8, bytes int8, directory text,
+        leader text, replicas text
+      shard_replicas: shard int4, node_id text, zone_name text, role text, applied_index int8,
+        row_count int8, bytes int8, problem text
+      shard_settings open: name text, setting text, default_setting text
+      distributed_tables open: schema_name text, table_name text, method text,
+        distribution_key text, moving text
+      shard_moves: schema_name text, table_name text, from_shard int4, to_shard int4,
+        row_count int8, reason text, first_moved_at timestamp, last_moved_at timestamp,
+        action text, from_node text, to_node text, failure text
+      tier_moves: moved_at timestamp, schema_name text, table_name text, from_tier text,
+        to_tier text, row_count int8, bytes int8, reason text, expected_saving float8,
+        observed_saving float8
+      cache_use: schema_name text, table_name text, blocks_hit int8, blocks_read int8
+      """;
+
+  private static final String ACCESS =
+      """
+      roles open: role_name text, can_login bool, is_superuser bool, can_create_roles bool,
+        has_password bool, member_of text
+      tokens: token_name text, role_name text, parent_name text, expires_at text,
+        table_names text, actions text, settings text, rate int4
+      privileges open: grantor text, grantee text, object_type text, schema_name text,
+        object_name text, privilege text, is_grantable bool
+      policies open: schema_name text, table_name text, policy_name text, permissive bool,
+        command text, roles text, using_condition text, check_condition text
+      row_security open: schema_name text, table_name text, enabled bool, forced bool
+      """;
+
+  private static final String TUNING =
+      """
+      advice: statement text, reason text, expected_saving float8, saving_unit text,
+        schema_name text, table_name text, automatic bool
+      decisions: decided_at timestamp, statement text, outcome text, reason text,
+        millis_without float8, millis_with float8
+      """;
+
+  private static final String HEALTH =
+      """
+      segment_health: schema_name text, table_name text, segment_id int8, tier text,
+        column_name text, codec text, value_count int8, bytes int8, bits_per_value float8,
+        entropy_bits float8, compression_ratio float8
+      table_health: schema_name text, table_name text, bytes int8, compression_ratio float8,
+        unread_rows int8, unread_bytes int8, filter_column text, filtered_scans int8,
+        expected_saving float8, advice text
+      vector_health: schema_name text, table_name text, column_name text, index_name text,
+        drift float8, drifted bool, recall float8, near_duplicates float8, warning text,
+        baseline text, mixed_models bool
+      access_clusters: cluster_id int4, kind text, schema_name text, table_name text,
+        row_key text, transactions int8, affinity float8
+      """;
+
+  private static final String COSTS =
+      """
+      costs: schema_name text, role_name text, memory_bytes int8, disk_bytes int8,
+        object_store_bytes int8, requests_per_hour float8, cpu_cores float8, hourly_cost float8,
+        forecast_bytes int8, forecast_hourly_cost float8, disk_full_at timestamp, watts float8,
+        energy_source text
+      cost_forecast: as_of timestamp, kind text, memory_bytes int8, disk_bytes int8,
+        object_store_bytes int8, disk_free_bytes int8, hourly_cost float8
+      tier_prices open: tier text, hourly_price_per_gib float8, price_per_read float8,
+        read_millis float8
+      placement: goal text, hourly_cost float8, read_millis float8, feasible bool,
+        table_name text, tier text, target text, row_count int8, bytes int8
+      hardware: name text, value text, effect text
+      """;
+
   private SysTables() {}
 
   static List<SystemTable> tables() {
-    List<SystemTable> tables = new ArrayList<>(objects());
-    tables.addAll(keys());
-    tables.addAll(engine());
-    tables.addAll(heat());
-    tables.addAll(access());
-    tables.addAll(tuning());
-    tables.addAll(HealthTables.tables());
-    return tables;
-  }
-
-  private static List<SystemTable> objects() {
-    return List.of(
-        open(
-            "tables",
-            text("schema_name"),
-            text("table_name"),
-            text("table_type"),
-            text("remarks"),
-            bigint("object_id"),
-            bigint("estimated_rows")),
-        open(
-            "columns",
-            text("schema_name"),
-            text("table_name"),
-            text("column_name"),
-            integer("ordinal_position"),
-            integer("data_type"),
-            text("type_name"),
-            integer("column_size"),
-            integer("decimal_digits"),
-            integer("num_prec_radix"),
-            integer("nullable"),
-            text("remarks"),
-            text("column_def"),
-            integer("char_octet_length"),
-            text("is_nullable"),
-            text("is_autoincrement"),
-            text("is_generatedcolumn")),
-        open(
-            "functions",
-            text("function_name"),
-            text("function_kind"),
-            text("category"),
-            text("remarks")),
-        open(
-            "enum_labels",
-            text("type_schema"),
-            text("type_name"),
-            integer("position"),
-            text("label")),
-        open(
-            "type_info",
-            text("type_name"),
-            integer("data_type"),
-            integer("precision"),
-            text("literal_prefix"),
-            text("literal_suffix"),
-            text("create_params"),
-            integer("nullable"),
-            flag("case_sensitive"),
-            integer("searchable"),
-            flag("unsigned_attribute"),
-            flag("fixed_prec_scale"),
-            flag("auto_increment"),
-            text("local_type_name"),
-            integer("minimum_scale"),
-            integer("maximum_scale"),
-            integer("num_prec_radix")));
-  }
-
-  private static List<SystemTable> access() {
-    return List.of(
-        open(
-            "roles",
-            text("role_name"),
-            flag("can_login"),
-            flag("is_superuser"),
-            flag("can_create_roles"),
-            flag("has_password"),
-            text("member_of")),
-        table(
-            "tokens",
-            text("token_name"),
-            text("role_name"),
-            text("parent_name"),
-            text("expires_at"),
-            text("table_names"),
-            text("actions"),
-            text("settings"),
-            integer("rate")),
-        open(
-            "privileges",
-            text("grantor"),
-            text("grantee"),
-            text("object_type"),
-            text("schema_name"),
-            text("object_name"),
-            text("privilege"),
-            flag("is_grantable")),
-        open(
-            "policies",
-            text("schema_name"),
-            text("table_name"),
-            text("policy_name"),
-            flag("permissive"),
-            text("command"),
-            text("roles"),
-            text("using_condition"),
-            text("check_condition")),
-        open(
-            "row_security",
-            text("schema_name"),
-            text("table_name"),
-            flag("enabled"),
-            flag("forced")));
-  }
-
-  private static List<SystemTable> keys() {
-    return List.of(
-        open(
-            "indexes",
-            text("schema_name"),
-            text("index_name"),
-            text("table_name"),
-            text("index_kind"),
-            flag("is_unique"),
-            bigint("object_id")),
-        open(
-            "index_columns",
-            text("schema_name"),
-            text("table_name"),
-            text("index_name"),
-            flag("non_unique"),
-            integer("index_type"),
-            integer("ordinal_position"),
-            text("column_name"),
-            text("asc_or_desc"),
-            bigint("cardinality"),
-            text("filter_condition")),
-        open(
-            "primary_keys",
-            text("schema_name"),
-            text("table_name"),
-            text("column_name"),
-            integer("key_seq"),
-            text("pk_name")),
-        open(
-            "foreign_keys",
-            text("pk_schema_name"),
-            text("pk_table_name"),
-            text("pk_column_name"),
-            text("fk_schema_name"),
-            text("fk_table_name"),
-            text("fk_column_name"),
-            integer("key_seq"),
-            integer("update_rule"),
-            integer("delete_rule"),
-            text("fk_name"),
-            text("pk_name"),
-            integer("deferrability")),
-        open(
-            "vector_indexes",
-            text("schema_name"),
-            text("index_name"),
-            text("table_name"),
-            text("column_name"),
-            text("method"),
-            text("distance"),
-            integer("dimension"),
-            integer("target_accuracy"),
-            text("included_columns"),
-            text("options"),
-            bigint("entries"),
-            bigint("memory_bytes"),
-            text("state"),
-            real("build_percent"),
-            real("measured_accuracy"),
-            integer("search_effort"),
-            text("gpu")));
-  }
-
-  private static List<SystemTable> engine() {
-    return List.of(
-        open(
-            "tiers",
-            text("tier"),
-            text("schema_name"),
-            text("table_name"),
-            bigint("row_count"),
-            bigint("bytes"),
-            integer("segments"),
-            bigint("waiting_bytes"),
-            real("monthly_cost")),
-        table(
-            "mirrors",
-            text("tier"),
-            text("schema_name"),
-            text("table_name"),
-            text("location"),
-            bigint("row_count"),
-            bigint("bytes"),
-            integer("files"),
-            time("as_of"),
-            text("problem")),
-        table(
-            "embeddings",
-            text("schema_name"),
-            text("table_name"),
-            text("column_name"),
-            bigint("waiting"),
-            bigint("filled"),
-            bigint("failures"),
-            time("next_try"),
-            text("problem")),
-        open(
-            "encryption",
-            flag("encrypted"),
-            flag("complete"),
-            text("master_key"),
-            text("key_location"),
-            text("schemas_with_keys")),
-        open(
-            "nodes",
-            text("node_id"),
-            text("address"),
-            text("role"),
-            flag("this_node"),
-            bigint("last_log_index")),
-        open(
-            "continuous_aggregates",
-            text("schema_name"),
-            text("view_name"),
-            text("source_table"),
-            flag("additive"),
-            text("state"),
-            bigint("stale_spans"),
-            bigint("lag_millis"),
-            time("refreshed_at"),
-            bigint("refresh_rows"),
-            real("refresh_millis"),
-            time("final_before"),
-            text("error")),
-        table(
-            "upkeep_failures",
-            text("schema_name"),
-            text("table_name"),
-            text("task"),
-            text("sqlstate"),
-            text("error"),
-            bigint("attempts"),
-            time("failing_since"),
-            time("last_attempt")),
-        table("dump", bigint("step"), text("statement"), text("rows_query"), text("warning")),
-        open(
-            "replication",
-            text("node_id"),
-            text("role"),
-            text("state"),
-            bigint("stored_index"),
-            bigint("applied_index"),
-            bigint("lag_entries"),
-            bigint("lag_millis"),
-            bigint("silent_millis")),
-        table(
-            "segments",
-            text("schema_name"),
-            text("table_name"),
-            bigint("segment_id"),
-            text("tier"),
-            bigint("row_count"),
-            bigint("deleted_rows"),
-            bigint("bytes"),
-            text("state"),
-            text("codec"),
-            time("created_at"),
-            text("location")),
-        table(
-            "sessions",
-            bigint("session_id"),
-            text("user_name"),
-            text("schema_name"),
-            text("application_name"),
-            text("state"),
-            flag("in_transaction"),
-            text("isolation"),
-            time("connected_at"),
-            bigint("statements"),
-            time("transaction_started_at"),
-            text("waiting_for"),
-            time("waiting_since"),
-            text("blocked_by")),
-        table(
-            "statements",
-            bigint("session_id"),
-            text("user_name"),
-            text("statement_text"),
-            time("started_at"),
-            bigint("elapsed_millis"),
-            bigint("rows_done"),
-            bigint("rows_total")),
-        table(
-            "recent_statements",
-            bigint("session_id"),
-            text("user_name"),
-            text("statement_text"),
-            time("started_at"),
-            bigint("elapsed_micros"),
-            text("sql_state"),
-            text("message"),
-            text("plan")),
-        open("metrics", text("name"), text("tags"), text("statistic"), real("metric_value")),
-        table(
-            "audit",
-            bigint("event_number"),
-            time("happened_at"),
-            text("kind"),
-            text("actor"),
-            text("detail"),
-            text("hash")),
-        table(
-            "access_events",
-            time("happened_at"),
-            bigint("elapsed_micros"),
-            bigint("session_id"),
-            bigint("transaction_id"),
-            text("schema_name"),
-            text("table_name"),
-            bigint("hot_rows"),
-            bigint("warm_rows"),
-            bigint("cold_rows"),
-            text("row_ids")),
-        table(
-            "learned_edges",
-            text("schema_name"),
-            text("graph_name"),
-            text("edge_table"),
-            text("source_key"),
-            text("destination_key"),
-            real("probability"),
-            real("weight"),
-            bigint("times_used"),
-            time("last_used")),
-        open(
-            "settings",
-            text("name"),
-            text("default_setting"),
-            text("description"),
-            text("setting"),
-            text("source"),
-            text("system_setting"),
-            text("context"),
-            flag("pending_restart")));
-  }
-
-  private static List<SystemTable> heat() {
-    return List.of(
-        table(
-            "heat_map_segment",
-            text("schema_name"),
-            text("table_name"),
-            bigint("segment_id"),
-            text("tier"),
-            bigint("row_count"),
-            bigint("bytes"),
-            bigint("lookups"),
-            bigint("scans"),
-            time("last_read"),
-            text("heat")),
-        table(
-            "shards",
-            integer("shard"),
-            real("ring_share"),
-            bigint("row_count"),
-            bigint("bytes"),
-            text("directory"),
-            text("leader"),
-            text("replicas")),
-        table(
-            "shard_replicas",
-            integer("shard"),
-            text("node_id"),
-            text("zone_name"),
-            text("role"),
-            bigint("applied_index"),
-            bigint("row_count"),
-            bigint("bytes"),
-            text("problem")),
-        open("shard_settings", text("name"), text("setting"), text("default_setting")),
-        open(
-            "distributed_tables",
-            text("schema_name"),
-            text("table_name"),
-            text("method"),
-            text("distribution_key"),
-            text("moving")),
-        table(
-            "shard_moves",
-            text("schema_name"),
-            text("table_name"),
-            integer("from_shard"),
-            integer("to_shard"),
-            bigint("row_count"),
-            text("reason"),
-            time("first_moved_at"),
-            time("last_moved_at"),
-            text("action"),
-            text("from_node"),
-            text("to_node"),
-            text("failure")),
-        table(
-            "tier_moves",
-            time("moved_at"),
-            text("schema_name"),
-            text("table_name"),
-            text("from_tier"),
-            text("to_tier"),
-            bigint("row_count"),
-            bigint("bytes"),
-            text("reason"),
-            real("expected_saving"),
-            real("observed_saving")),
-        table(
-            "cache_use",
-            text("schema_name"),
-            text("table_name"),
-            bigint("blocks_hit"),
-            bigint("blocks_read")));
-  }
-
-  private static List<SystemTable> tuning() {
-    return List.of(
-        table(
-            "advice",
-            text("statement"),
-            text("reason"),
-            real("expected_saving"),
-            text("saving_unit"),
-            text("schema_name"),
-            text("table_name"),
-            flag("automatic")),
-        table(
-            "decisions",
-            time("decided_at"),
-            text("statement"),
-            text("outcome"),
-            text("reason"),
-            real("millis_without"),
-            real("millis_with")));
-  }
-
-  static SystemTable table(String name, Column... columns) {
-    return new SystemTable(SystemTableDefinitions.SYS, name, List.of(columns));
-  }
-
-  /** A table that every role may read. */
-  static SystemTable open(String name, Column... columns) {
-    return table(name, columns).opened();
+    return TableDeclarations.read(
+        SystemTableDefinitions.SYS,
+        OBJECTS + KEYS + ENGINE + HEAT + ACCESS + TUNING + HEALTH + COSTS);
   }
 }

@@ -27,17 +27,8 @@ public record SystemTable(
     }
   }
 
-  /** A table that PostgreSQL's clients take for a view; the registry gives it its OID. */
-  SystemTable(String schema, String name, List<Column> columns) {
-    this(schema, name, columns, 0, false, false);
-  }
-
   SystemTable withOid(long other) {
     return new SystemTable(schema, name, columns, other, base, open);
-  }
-
-  SystemTable opened() {
-    return new SystemTable(schema, name, columns, oid, base, true);
   }
 
   /**

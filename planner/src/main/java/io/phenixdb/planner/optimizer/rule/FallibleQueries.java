@@ -13,12 +13,12 @@ import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -38,12 +38,7 @@ final class FallibleQueries {
   static boolean mayFail(RexSubQuery subquery) {
     return subquery.getOperands().stream().anyMatch(FallibleQueries::anyFails)
         || NestedQueries.anyCall(subquery.rel, FallibleQueries::fails)
-        || has(subquery.rel, TableFunctionScan.class);
-  }
-
-  /** Whether a plan has an operator of a class. */
-  static boolean has(RelNode rel, Class<? extends RelNode> kind) {
-    return kind.isInstance(rel) || rel.getInputs().stream().anyMatch(input -> has(input, kind));
+        || Plans.has(subquery.rel, TableFunctionScan.class);
   }
 
   private static boolean anyFails(RexNode node) {

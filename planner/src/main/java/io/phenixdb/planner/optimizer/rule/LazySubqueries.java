@@ -140,14 +140,14 @@ public final class LazySubqueries extends RexShuttle {
   }
 
   private boolean isGuarded(RexSubQuery subquery) {
-    boolean recursive = FallibleQueries.has(subquery.rel, RepeatUnion.class);
+    boolean recursive = Plans.has(subquery.rel, RepeatUnion.class);
     return switch (guard) {
       case NONE -> false;
       case LOGIC ->
           recursive
               ? subquery.isA(SqlKind.SCALAR_QUERY)
-              : !FallibleQueries.has(subquery.rel, TableScan.class)
-                  && !FallibleQueries.has(subquery.rel, TableFunctionScan.class)
+              : !Plans.has(subquery.rel, TableScan.class)
+                  && !Plans.has(subquery.rel, TableFunctionScan.class)
                   && !RelOptUtil.getVariablesUsed(subquery.rel).isEmpty()
                   && FallibleQueries.mayFail(subquery);
       case CHOICE -> recursive || FallibleQueries.mayFail(subquery);

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.pgm.GraphTrimmer;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
 import io.phenixdb.planner.optimizer.adapter.rpi.NearestNeighborJoinRule;
@@ -102,7 +103,8 @@ public final class QueryOptimizer {
     rel = rel.accept(new EmptyBranches());
     RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
     rel = implied.equals(rel) ? rel : pushDown(implied);
-    if (!hasCorrelate(rel)) { // the trimmer drops columns that a correlated side still reads
+    if (!Plans.has(
+        rel, Correlate.class)) { // the trimmer drops columns that a correlated side still reads
       rel = new ColumnPruner(builder).trim(rel);
     }
     rel = TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
@@ -127,7 +129,7 @@ public final class QueryOptimizer {
     // A search for each outer row is made for those alone that a condition leaves.
     rel = Rules.apply(rel, CoreRules.FILTER_CORRELATE);
     rel = Rules.apply(rel, new NearestNeighborJoinRule(context));
-    if (!hasCorrelate(rel)) {
+    if (!Plans.has(rel, Correlate.class)) {
       return rel;
     }
     rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
@@ -167,11 +169,6 @@ public final class QueryOptimizer {
         .allMatch(conjunct ->
             conjunct instanceof RexCall call
                 && call.getOperands().stream().allMatch(RexInputRef.class::isInstance));
-  }
-
-  private static boolean hasCorrelate(RelNode rel) {
-    return rel instanceof Correlate
-        || rel.getInputs().stream().anyMatch(QueryOptimizer::hasCorrelate);
   }
 
   private static RelNode pushDown(RelNode plan) {

@@ -9,37 +9,33 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the definitions of the tables of pg_catalog: a line begins with a table's name, its OID and
- * r for a table or v for a view, then "open" if every role may read it; its columns follow behind a
- * colon, each with its type, which an underscore makes an array. Stateless.
+ * Reads the definitions of system tables: a line begins with a table's name, in pg_catalog with its
+ * OID and r for a table or v for a view, then "open" if every role may read it; its columns follow
+ * behind a colon, each with its type, which an underscore makes an array. Stateless.
  */
-final class PostgresTables {
+final class TableDeclarations {
   private static final Pattern TABLE =
-      Pattern.compile("(\\w+) (\\d+) ([rv])( open)?: ([^:]+)(?:\n|$)");
+      Pattern.compile("(\\w+)(?: (\\d+) ([rv]))?( open)?: ([^:]+)(?:\n|$)");
 
-  private PostgresTables() {}
+  private TableDeclarations() {}
 
-  static List<SystemTable> read(String definitions) {
+  static List<SystemTable> read(String schema, String definitions) {
     List<SystemTable> tables = new ArrayList<>();
     Matcher table = TABLE.matcher(definitions);
     while (table.find()) {
-      boolean base = table.group(3).equals("r");
+      boolean base = "r".equals(table.group(3));
+      long oid = table.group(2) == null ? 0 : Long.parseLong(table.group(2));
       List<Column> columns = new ArrayList<>();
       for (String column : table.group(5).split(",")) {
         String[] words = column.strip().split("\\s+");
-        columns.add(column(words[0], words[1]));
+        Column declared = column(words[0], words[1]);
+        columns.add(oid == 0 ? new Column(declared.name(), declared.type()) : declared);
       }
       if (base) {
         columns.add(column(SystemTable.TABLE_OID, "oid"));
       }
       tables.add(
-          new SystemTable(
-              SystemTableDefinitions.PG_CATALOG,
-              table.group(1),
-              columns,
-              Long.parseLong(table.group(2)),
-              base,
-              table.group(4) != null));
+          new SystemTable(schema, table.group(1), columns, oid, base, table.group(4) != null));
     }
     return tables;
   }
