@@ -57,7 +57,7 @@ import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemTableProvider;
 import io.phenixdb.executor.system.TuningRows;
-import io.phenixdb.executor.system.ViewColumns;
+import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;

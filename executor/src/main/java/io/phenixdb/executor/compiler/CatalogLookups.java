@@ -9,6 +9,8 @@ import io.phenixdb.executor.operator.join.CatalogJoinOperator;
 import io.phenixdb.executor.operator.join.CatalogJoinOperator.First;
 import io.phenixdb.executor.operator.join.HashJoinOperator;
 import io.phenixdb.executor.operator.scan.SystemScanOperator;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -17,14 +19,15 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +45,7 @@ record CatalogLookups(ExpressionCompiler expressions) {
   /** What the conditions of a plan narrow its rows to. */
   private enum Selects {
     ANYTHING,
+    KIND,
     SCHEMA,
     OBJECT
   }
@@ -51,25 +55,66 @@ record CatalogLookups(ExpressionCompiler expressions) {
   }
 
   Operator join(PhysicalPlan.HashJoin plan, HashJoinOperator join) {
-    if (!readsOnlyCatalog(plan)) {
+    if (!readsOnlyCatalog(plan) || !hasScan(plan)) {
       return join;
     }
-    Selects left = selects(plan.left());
-    Selects right =
-        plan.kind() == JoinKind.LEFT || plan.kind() == JoinKind.ANTI
-            ? Selects.ANYTHING
-            : selects(plan.right());
-    First first =
-        left.compareTo(right) > 0
-            ? First.LEFT
-            : right == Selects.ANYTHING ? First.NEITHER : First.RIGHT;
-    return new CatalogJoinOperator(join, first, left == Selects.OBJECT || right == Selects.OBJECT);
+    Selects left = sideSelects(plan.left());
+    boolean keepsLeft = plan.kind() == JoinKind.LEFT || plan.kind() == JoinKind.ANTI;
+    Selects right = keepsLeft ? Selects.ANYTHING : sideSelects(plan.right());
+    boolean leftFirst =
+        keepsLeft
+            || isOneSchema(plan.left())
+            || (left.compareTo(right) > 0 && !isOneSchema(plan.right()));
+    First first = leftFirst ? First.LEFT : First.RIGHT;
+    return new CatalogJoinOperator(
+        join,
+        first,
+        left == Selects.OBJECT || right == Selects.OBJECT,
+        Stream.concat(plan.leftKeys().stream(), plan.rightKeys().stream())
+            .allMatch(CatalogLookups::isRepeatable));
+  }
+
+  /**
+   * Whether a plan only looks up schemas. It comes first, since many schemas may have an object of
+   * one name.
+   */
+  private boolean isOneSchema(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Project project -> isOneSchema(project.input());
+      case PhysicalPlan.Filter filter ->
+          filter.input() instanceof PhysicalPlan.SystemScan scan
+              && scan.table().equals("pg_namespace")
+              && selects(filter) == Selects.SCHEMA;
+      default -> false;
+    };
   }
 
   private static boolean readsOnlyCatalog(PhysicalPlan plan) {
     return plan.inputs().isEmpty()
         ? plan instanceof PhysicalPlan.SystemScan || plan instanceof PhysicalPlan.Values
         : plan.inputs().stream().allMatch(CatalogLookups::readsOnlyCatalog);
+  }
+
+  /** Whether an expression can be evaluated twice. */
+  private static boolean isRepeatable(Expression key) {
+    return switch (key) {
+      case Expression.Column _, Expression.Constant _ -> true;
+      case Expression.Cast cast -> isRepeatable(cast.operand());
+      case Expression.Call call ->
+          call.function() instanceof CatalogFunction
+              && call.arguments().stream().allMatch(CatalogLookups::isRepeatable);
+      default -> false;
+    };
+  }
+
+  private static boolean hasScan(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.SystemScan
+        || plan.inputs().stream().anyMatch(CatalogLookups::hasScan);
+  }
+
+  /** The side of a join that reads no table lists its keys itself. */
+  private Selects sideSelects(PhysicalPlan side) {
+    return hasScan(side) ? selects(side) : Selects.OBJECT;
   }
 
   private Selects selects(PhysicalPlan plan) {
@@ -85,7 +130,7 @@ record CatalogLookups(ExpressionCompiler expressions) {
   private static Selects selects(String column) {
     return SCHEMA_COLUMN.matcher(column).matches()
         ? Selects.SCHEMA
-        : OBJECT_COLUMN.matcher(column).matches() ? Selects.OBJECT : Selects.ANYTHING;
+        : OBJECT_COLUMN.matcher(column).matches() ? Selects.OBJECT : Selects.KIND;
   }
 
   private Map<Integer, Function<ExecutionContext, ScanKeys>> keys(Expression condition) {
@@ -95,7 +140,17 @@ record CatalogLookups(ExpressionCompiler expressions) {
     } else if (condition instanceof Expression.Call call) {
       List<Expression> arguments = call.arguments();
       if (call.function() == LogicOperator.AND) {
-        arguments.forEach(each -> keys.putAll(keys(each)));
+        arguments.forEach(each ->
+            keys(each)
+                .forEach((column, more) ->
+                    keys.merge(
+                        column,
+                        more,
+                        (a, b) -> context -> a.apply(context).narrower(b.apply(context)))));
+      } else if (call.function() == LogicOperator.OR) {
+        keys.putAll(anyOf(arguments));
+      } else if (call.function() == ArrayFunction.ARRAY_CONTAINS) {
+        addElements(keys, arguments.getLast(), arguments.getFirst());
       } else if (call.function() == LogicOperator.EQUAL) {
         addValues(keys, arguments.getFirst(), List.of(arguments.getLast()));
         addValues(keys, arguments.getLast(), List.of(arguments.getFirst()));
@@ -111,6 +166,43 @@ record CatalogLookups(ExpressionCompiler expressions) {
     return keys;
   }
 
+  /** The keys of the columns that every alternative restricts. */
+  private Map<Integer, Function<ExecutionContext, ScanKeys>> anyOf(List<Expression> alternatives) {
+    var each = alternatives.stream().map(this::keys).toList();
+    Map<Integer, Function<ExecutionContext, ScanKeys>> common = new HashMap<>();
+    for (int column : each.getFirst().keySet()) {
+      var parts = each.stream().flatMap(keys -> Stream.ofNullable(keys.get(column))).toList();
+      if (parts.size() == each.size()) {
+        common.put(
+            column,
+            context -> ScanKeys.union(parts.stream().map(part -> part.apply(context)).toList()));
+      }
+    }
+    return common;
+  }
+
+  private void addElements(
+      Map<Integer, Function<ExecutionContext, ScanKeys>> keys,
+      Expression operand,
+      Expression array) {
+    if (operand instanceof Expression.Column column
+        && array.type().component() instanceof DataType element
+        && comparesPlainly(column.type(), element)) {
+      Evaluator values = expressions.compile(array);
+      if (values.constant()) {
+        keys.put(
+            column.index(),
+            context ->
+                ScanKeys.of(
+                    element,
+                    Stream.ofNullable((Object[]) values.value(context))
+                        .flatMap(Arrays::stream)
+                        .filter(Objects::nonNull)
+                        .toList()));
+      }
+    }
+  }
+
   private static NameFilter ofRegex(List<String> patternAndFlags) {
     Matcher name = ONE_NAME.matcher(patternAndFlags.getFirst());
     boolean plain =
@@ -122,15 +214,7 @@ record CatalogLookups(ExpressionCompiler expressions) {
       Map<Integer, Function<ExecutionContext, ScanKeys>> keys,
       Expression operand,
       List<Expression> values) {
-    add(
-        keys,
-        operand,
-        values,
-        known ->
-            isInteger(operand.type())
-                ? new ScanKeys.Numbers(
-                    known.stream().map(Long.class::cast).collect(Collectors.toSet()))
-                : new ScanKeys.Names(texts(known).stream().map(NameFilter::exactly).toList()));
+    add(keys, operand, values, known -> ScanKeys.of(operand.type(), known));
   }
 
   private void addPattern(

@@ -12,14 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param keys all the values, or null if only their range is known
  * @param distant whether a join or an aggregation lies between here and the join. Otherwise testing
  *     {@code keys} would only repeat the join's work.
- * @param few all the values, for lookups in system tables; else null
+ * @param few all the values, for lookups in system tables, where they may be texts; else null
  */
 public record JoinFilter(
-    long least,
-    long most,
-    @Nullable KeyIndex keys,
-    boolean distant,
-    ScanKeys.@Nullable Numbers few) {
+    long least, long most, @Nullable KeyIndex keys, boolean distant, @Nullable ScanKeys few) {
   /** A filter for stored tables. */
   public JoinFilter(long least, long most, @Nullable KeyIndex keys, boolean distant) {
     this(least, most, keys, distant, null);

@@ -132,7 +132,7 @@ final class ConstraintRows {
   }
 
   static void referentialConstraints(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.constraintOwners()) {
       for (ForeignKeyDefinition key : table.foreignKeys()) {
         TableDefinition referenced = reading.catalog().table(key.referencedTableId());
         if (referenced != null) {
@@ -154,7 +154,7 @@ final class ConstraintRows {
 
   /** The columns that constraints are about: those referred to, for a foreign key. */
   static void columnUsage(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.constraintOwners()) {
       for (KeyDefinition key : constraints(reading, table)) {
         key.columns().forEach(column -> used(reading, sink, table, column, key.name(), table));
       }
@@ -191,7 +191,7 @@ final class ConstraintRows {
 
   /** The tables that keys and foreign keys are about: those referred to. */
   static void tableUsage(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.constraintOwners()) {
       String schema = reading.schema(table.name().schema());
       for (KeyDefinition key : constraints(reading, table)) {
         sink.add(
@@ -217,7 +217,7 @@ final class ConstraintRows {
   }
 
   static void checkConstraints(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.catalog().tables().values()) {
+    for (TableDefinition table : reading.constraintOwners()) {
       for (CheckDefinition check : table.checks()) {
         sink.add(
             reading.database(), reading.schema(table.name().schema()), check.name(), check.sql());

@@ -214,7 +214,8 @@ final class InformationSchemaRows {
 
   void sequences(Reading reading, RowSink sink) {
     boolean postgres = reading.execution().dialect().isPostgres();
-    for (SequenceDefinition sequence : reading.catalog().sequences().values()) {
+    for (SequenceDefinition sequence :
+        reading.wanted(reading.catalog().sequences(), "sequence_schema", "sequence_name")) {
       if (postgres && sequence.ownerTableId() != 0) {
         continue; // there it is a part of its column
       }

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogReads;
@@ -25,7 +26,10 @@ final class KeptViewColumns {
   }
 
   List<ResultColumn> of(ViewDefinition view, ExecutionContext execution) {
-    Catalog catalog = execution.transaction().catalog();
+    return of(view, execution.transaction().catalog(), execution);
+  }
+
+  List<ResultColumn> of(ViewDefinition view, Catalog catalog, ExecutionContext execution) {
     Known known = views.get(view.id());
     if (known == null || !known.view().equals(view) || !known.columns().reads().holdIn(catalog)) {
       known =

@@ -33,7 +33,7 @@ final class ObjectRows {
     for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       sink.add(view.name().schema(), view.name().name(), "VIEW", null, view.id(), null);
     }
-    for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
+    for (PropertyGraphDefinition graph : reading.wanted(reading.catalog().graphs())) {
       sink.add(
           graph.name().schema(), graph.name().name(), "PROPERTY GRAPH", null, graph.id(), null);
     }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.system;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SecuredObjects;
@@ -11,10 +12,11 @@ import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Rows of information_schema about functions, triggers, roles and what they may do. */
 final class RoutineRows {
@@ -42,8 +44,12 @@ final class RoutineRows {
 
   static void triggers(Reading reading, RowSink sink) {
     Map<QualifiedName, Long> relations = new TreeMap<>();
-    reading.catalog().tables().forEach((name, table) -> relations.put(name, table.id()));
-    reading.catalog().views().forEach((name, view) -> relations.put(name, view.id()));
+    reading
+        .wanted(reading.catalog().tables(), "event_object_schema", "event_object_table")
+        .forEach(table -> relations.put(table.name(), table.id()));
+    reading
+        .wanted(reading.catalog().views(), "event_object_schema", "event_object_table")
+        .forEach(view -> relations.put(view.name(), view.id()));
     for (Map.Entry<QualifiedName, Long> relation : relations.entrySet()) {
       QualifiedName name = relation.getKey();
       int order = 1;
@@ -74,8 +80,18 @@ final class RoutineRows {
 
   /** What was granted on tables and views; their owners may do everything. */
   static void tablePrivileges(Reading reading, RowSink sink) {
-    for (PrivilegeGrant grant : reading.catalog().access().grants()) {
-      QualifiedName name = relation(reading, grant.object());
+    Catalog catalog = reading.catalog();
+    List<PrivilegeGrant> grants =
+        Stream.concat(
+                reading.wanted(catalog.tables()).stream()
+                    .map(table -> SecuredObject.of(SecuredObject.Kind.TABLE, table.id())),
+                reading.wanted(catalog.views()).stream()
+                    .map(view -> SecuredObject.of(SecuredObject.Kind.VIEW, view.id())))
+            .sorted()
+            .flatMap(object -> catalog.access().on(object).grants().stream())
+            .toList();
+    for (PrivilegeGrant grant : grants) {
+      QualifiedName name = new SecuredObjects(catalog).name(grant.object());
       if (name != null) {
         boolean everybody = grant.grantee().equals(AccessControl.PUBLIC);
         sink.add(
@@ -89,12 +105,6 @@ final class RoutineRows {
             "NO");
       }
     }
-  }
-
-  private static @Nullable QualifiedName relation(Reading reading, SecuredObject object) {
-    return object.kind() == SecuredObject.Kind.TABLE || object.kind() == SecuredObject.Kind.VIEW
-        ? new SecuredObjects(reading.catalog()).name(object)
-        : null;
   }
 
   static void enabledRoles(Reading reading, RowSink sink) {

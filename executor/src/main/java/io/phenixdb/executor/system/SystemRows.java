@@ -2,15 +2,20 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
+import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Produces all rows of one system table. */
 @FunctionalInterface
@@ -24,7 +29,11 @@ interface SystemRows {
    *
    * @param keys the values that the query wants, by the names of their columns
    */
-  record Reading(ExecutionContext execution, Map<String, ScanKeys> keys) {
+  record Reading(
+      ExecutionContext execution, Map<String, ScanKeys> keys, Supplier<ObjectDirectory> directory) {
+    /** Up to this many schemas are searched for a name one by one. */
+    private static final int FEW_SCHEMAS = 4;
+
     /** The relations that the query wants, for rows that name them in table_name. */
     <T> Collection<T> wanted(SortedMap<QualifiedName, T> relations) {
       return wanted(
@@ -36,24 +45,84 @@ interface SystemRows {
     /** The objects that the query wants, for rows that name them in two columns. */
     <T> Collection<T> wanted(
         SortedMap<QualifiedName, T> objects, String schemaColumn, String nameColumn) {
+      Stream<SortedMap<QualifiedName, T>> schemas =
+          schemasOf(objects, schemaColumn).map(schema -> Catalog.inSchema(objects, schema));
+      if (!(keys.get(nameColumn) instanceof ScanKeys.Names names)) {
+        return keys.get("constraint_name") instanceof ScanKeys.Names constraints
+            ? named(objects, schemaColumn, constraints)
+            : schemas.flatMap(members -> members.values().stream()).toList();
+      }
+      List<SortedMap<QualifiedName, T>> few = schemas.limit(FEW_SCHEMAS + 1).toList();
+      if (few.size() > FEW_SCHEMAS) {
+        return named(objects, schemaColumn, names);
+      }
       SortedMap<QualifiedName, T> found = new TreeMap<>();
-      for (String schema : catalog().schemas()) {
-        if (wants(schemaColumn, schema)
-            || (schema.equals(Catalog.DEFAULT_SCHEMA) && wants(schemaColumn, schema(schema)))) {
-          SortedMap<QualifiedName, T> members = Catalog.inSchema(objects, schema);
-          if (keys.get(nameColumn) instanceof ScanKeys.Names names) {
-            names.patterns().stream()
-                .flatMap(each ->
-                    each.select(
-                        members.tailMap(new QualifiedName(schema, each.prefix())),
-                        QualifiedName::name))
-                .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
-          } else {
-            found.putAll(members);
-          }
+      for (SortedMap<QualifiedName, T> members : few) {
+        if (!members.isEmpty()) {
+          String schema = members.firstKey().schema();
+          names
+              .select(name -> members.tailMap(new QualifiedName(schema, name)), QualifiedName::name)
+              .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
         }
       }
       return found.values();
+    }
+
+    /** At least the wanted schemas that have one of some objects. */
+    private <T> Stream<String> schemasOf(SortedMap<QualifiedName, T> objects, String column) {
+      ScanKeys.Names names =
+          keys.get(column) instanceof ScanKeys.Names given ? given : ScanKeys.Names.ALL;
+      Stream<String> stored =
+          names
+              .select(
+                  schema -> objects.tailMap(new QualifiedName(schema, "")), QualifiedName::schema)
+              .map(entry -> entry.getKey().schema());
+      return Stream.concat(
+              stored,
+              Stream.of(Catalog.DEFAULT_SCHEMA).filter(schema -> wantsSchema(column, schema)))
+          .distinct();
+    }
+
+    /** The objects that have one of some names, or a part with one. */
+    private <T> List<T> named(
+        SortedMap<QualifiedName, T> objects, String schemaColumn, ScanKeys.Names names) {
+      List<String> schemas = schemasOf(objects, schemaColumn).limit(2).toList();
+      if (schemas.size() == 1) {
+        // With a schema for each tenant, a schema has fewer objects than a name has.
+        Collection<T> members = Catalog.inSchema(objects, schemas.getFirst()).values();
+        if (directory.get().named(names).limit(members.size()).count() == members.size()) {
+          return List.copyOf(members);
+        }
+      }
+      return directory
+          .get()
+          .named(names)
+          .map(SchemaMember::name)
+          .filter(name -> wantsSchema(schemaColumn, name.schema()))
+          .distinct()
+          .sorted()
+          .flatMap(name -> Stream.ofNullable(objects.get(name)))
+          .toList();
+    }
+
+    /**
+     * The tables whose constraints the query wants, for rows whose table_name may be a referenced
+     * table.
+     */
+    Collection<TableDefinition> constraintOwners() {
+      if (!keys.containsKey("table_name")) {
+        return wanted(catalog().tables(), "constraint_schema", "table_name");
+      }
+      SortedMap<QualifiedName, TableDefinition> found = new TreeMap<>();
+      for (TableDefinition table : wanted(catalog().tables())) {
+        found.put(table.name(), table);
+        catalog().childrenOf(table.id()).forEach(child -> found.put(child.name(), child));
+      }
+      return found.values();
+    }
+
+    private boolean wantsSchema(String column, String schema) {
+      return wants(column, schema) || wants(column, schema(schema));
     }
 
     /** The system tables that the query wants. */

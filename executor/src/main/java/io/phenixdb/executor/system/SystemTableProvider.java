@@ -13,6 +13,7 @@ import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -203,7 +204,8 @@ public final class SystemTableProvider implements SystemTables {
     RowSink sink = new RowSink(definition);
     Map<String, ScanKeys> named = new HashMap<>();
     keys.forEach((column, wanted) -> named.put(definition.columns().get(column).name(), wanted));
-    rows.produce(new Reading(context, named), sink);
+    rows.produce(new Reading(context, named, () -> postgres.directory(context)), sink);
+
     return cursor(sink.batches(columns).iterator());
   }
 

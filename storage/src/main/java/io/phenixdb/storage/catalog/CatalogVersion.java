@@ -8,11 +8,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -242,26 +239,9 @@ public final class CatalogVersion implements Catalog {
     return stored.byId().values();
   }
 
-  /**
-   * The ids of the stored tables that were created, dropped or altered since another version, or
-   * whose ordered indexes were.
-   */
-  public SortedSet<Long> tablesChangedSince(CatalogVersion earlier) {
-    SortedSet<Long> ids = new TreeSet<>();
-    stored.byId().changesSince(earlier.stored.byId()).forEach(change -> ids.add(change.key()));
-    for (var change : indexes.changesSince(earlier.indexes)) {
-      Stream.of(change.before(), change.after())
-          .filter(Objects::nonNull)
-          .forEach(index -> ids.add(index.tableId()));
-    }
-    return ids;
-  }
-
-  /** The ids of the sequences that were created, dropped or altered since another version. */
-  public List<Long> sequencesChangedSince(CatalogVersion earlier) {
-    return sequences.changesSince(earlier.sequences).stream()
-        .map(PersistentMap.Change::key)
-        .toList();
+  /** What has changed since another version. */
+  public VersionDifference since(CatalogVersion earlier) {
+    return new VersionDifference(earlier, this);
   }
 
   /** The highest id of an object, not counting columns and unlisted tables. */

@@ -31,7 +31,7 @@ record SnapshotFit(TransactionView transaction, CatalogVersion before) {
     CatalogVersion after = transaction.writeSet().base();
     DatabaseState state = transaction.system().state();
     Set<Long> indexed = state.followers().newlyIndexedTables(before, after);
-    Set<Long> changed = new TreeSet<>(after.tablesChangedSince(before));
+    Set<Long> changed = new TreeSet<>(after.since(before).tables());
     changed.addAll(indexed);
     for (long id : changed) {
       if (after.table(id) instanceof TableDefinition table

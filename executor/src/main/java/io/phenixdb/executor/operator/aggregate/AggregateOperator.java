@@ -61,10 +61,20 @@ public record AggregateOperator(
   /** The input may leave out only some rows of an unwanted group, so the group is removed here. */
   @Override
   public Operator within(int column, JoinFilter filter) {
+    if (column >= groupBy.size() || !groupingSets.stream().allMatch(set -> set.contains(column))) {
+      return this;
+    }
+    if (filter.few() != null) {
+      return new AggregateOperator(
+          input.within(groupBy.get(column), filter),
+          groupBy,
+          groupingSets,
+          calls,
+          inputTypes,
+          expectedGroups);
+    }
     if (!(filter.keys() instanceof KeyIndex keys)
-        || column >= groupBy.size()
-        || inputTypes.get(groupBy.get(column)).layout() != Layout.LONG
-        || !groupingSets.stream().allMatch(set -> set.contains(column))) {
+        || inputTypes.get(groupBy.get(column)).layout() != Layout.LONG) {
       return this;
     }
     Operator rows = input.within(groupBy.get(column), filter.further());

@@ -11,12 +11,13 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settled whether that side was chosen by a condition of its own, and not by the keys of a
  *     join above
+ * @param repeatableKeys whether the computed keys may be evaluated twice
  */
-public record CatalogJoinOperator(HashJoinOperator join, First first, boolean settled)
+public record CatalogJoinOperator(
+    HashJoinOperator join, First first, boolean settled, boolean repeatableKeys)
     implements Operator {
   private static final int FEW_ROWS = 256;
 
   /** The side that is read first. */
   public enum First {
-    NEITHER,
     LEFT,
     RIGHT
   }
@@ -41,14 +43,16 @@ public record CatalogJoinOperator(HashJoinOperator join, First first, boolean se
   public Operator within(int column, JoinFilter filter) {
     First side = column < join.leftTypes().size() ? First.LEFT : First.RIGHT;
     return new CatalogJoinOperator(
-        join.within(column, filter), settled || filter.few() == null ? first : side, settled);
+        join.within(column, filter),
+        settled || filter.few() == null ? first : side,
+        settled,
+        repeatableKeys);
   }
 
   @Override
   public BatchCursor open(ExecutionContext context) {
     boolean dropsUnmatchedRows =
         switch (first) {
-          case NEITHER -> false;
           case RIGHT -> join.needsRightRow();
           case LEFT ->
               switch (join.kind()) {
@@ -86,27 +90,30 @@ public record CatalogJoinOperator(HashJoinOperator join, First first, boolean se
       ExecutionContext context) {
     Operator narrowed = side;
     for (int i = 0; known.complete && i < keys.size(); i++) {
-      if (!join.nullSafe().get(i)
-          && keys.get(i) instanceof ColumnEvaluator key
-          && key.type().layout() == Layout.LONG
-          && knownKeys.get(i) instanceof ColumnEvaluator knownKey) {
-        Set<Long> values = new HashSet<>();
-        for (Batch batch : known.batches) {
-          ColumnVector column = knownKey.evaluate(batch, context);
-          for (int row = 0; row < batch.size(); row++) {
-            if (BoxedValues.get(column, row) instanceof Long value) {
-              values.add(value);
-            }
-          }
+      Evaluator knownKey = knownKeys.get(i);
+      if (keys.get(i) instanceof ColumnEvaluator key
+          && (repeatableKeys || knownKey instanceof ColumnEvaluator)
+          && canLookUp(key.type())
+          && canLookUp(knownKey.type())) {
+        List<Object> values = known.values(knownKey, context);
+        if (!join.nullSafe().get(i) || values.size() == known.rows) {
+          narrowed =
+              narrowed.within(
+                  key.index(),
+                  new JoinFilter(
+                      Long.MIN_VALUE,
+                      Long.MAX_VALUE,
+                      null,
+                      false,
+                      ScanKeys.of(key.type(), values)));
         }
-        narrowed =
-            narrowed.within(
-                key.index(),
-                new JoinFilter(
-                    Long.MIN_VALUE, Long.MAX_VALUE, null, false, new ScanKeys.Numbers(values)));
       }
     }
     return narrowed;
+  }
+
+  private static boolean canLookUp(DataType type) {
+    return type.layout() == Layout.LONG || type.kind() == TypeKind.VARCHAR;
   }
 
   /** A cursor whose first rows have been read. It does not own its source. */
@@ -114,15 +121,30 @@ public record CatalogJoinOperator(HashJoinOperator join, First first, boolean se
     private final BatchCursor source;
     private final Deque<Batch> batches = new ArrayDeque<>();
     private final boolean complete;
+    private int rows;
 
     ReadAhead(BatchCursor source) {
       this.source = source;
-      int rows = 0;
+
       while (rows <= FEW_ROWS && source.next() instanceof Batch batch) {
         batches.add(batch);
         rows += batch.size();
       }
       this.complete = rows <= FEW_ROWS;
+    }
+
+    /** The values of a key, without NULLs. */
+    List<Object> values(Evaluator key, ExecutionContext context) {
+      List<Object> values = new ArrayList<>();
+      for (Batch batch : batches) {
+        ColumnVector column = key.evaluate(batch, context);
+        for (int row = 0; row < batch.size(); row++) {
+          if (BoxedValues.get(column, row) instanceof Object value) {
+            values.add(value);
+          }
+        }
+      }
+      return values;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.phenixdb.executor.function.RowsOfFunction;
 import io.phenixdb.executor.function.array.SeriesRows;
 import io.phenixdb.executor.operator.BoundedBatches;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.JoinFilter;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.join.JoinedRows;
 import io.phenixdb.executor.value.Errors;
@@ -55,6 +56,19 @@ public final class TableFunctionOperator implements Operator {
     this.types = List.copyOf(types);
     int own = (unnest ? arguments.size() : 1) + (withOrdinality ? 1 : 0);
     this.inputWidth = types.size() - own;
+  }
+
+  @Override
+  public Operator within(int column, JoinFilter filter) {
+    return filter.few() != null && column < inputWidth
+        ? new TableFunctionOperator(
+            input.within(column, filter),
+            unnest ? "UNNEST" : "GENERATE_SERIES",
+            arguments,
+            withOrdinality,
+            outer,
+            types)
+        : this;
   }
 
   @Override

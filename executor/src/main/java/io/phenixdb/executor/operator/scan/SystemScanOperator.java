@@ -28,11 +28,11 @@ public record SystemScanOperator(
 
   @Override
   public Operator within(int column, JoinFilter filter) {
-    if (!(filter.few() instanceof ScanKeys.Numbers few)) {
+    if (!(filter.few() instanceof ScanKeys few)) {
       return this;
     }
     var more = new HashMap<>(keys);
-    more.putIfAbsent(column, _ -> few);
+    more.merge(column, _ -> few, (own, _) -> context -> own.apply(context).narrower(few));
     return new SystemScanOperator(plan, more);
   }
 }

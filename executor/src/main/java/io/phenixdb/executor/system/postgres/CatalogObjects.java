@@ -1,151 +1,177 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.system.directory.NamedObject;
+import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One version of the catalog with the OIDs of its objects. Immutable and thread-safe. */
+/**
+ * Looks up the objects of one version of the catalog by name and by OID. Each is read when it is
+ * first asked for. Thread-safe.
+ */
 final class CatalogObjects {
-  private static final long PG_CATALOG_OID = 11;
-  private static final long DEFAULT_SCHEMA_OID = 2200;
-  private static final long INFORMATION_SCHEMA_OID = 12_999;
-  private static final long SYS_OID = 12_998;
+  /** The schemas of every database, with their OIDs. */
+  static final Map<String, Long> FIXED_SCHEMAS =
+      Map.of(
+          SystemTableDefinitions.PG_CATALOG,
+          11L,
+          Catalog.DEFAULT_SCHEMA,
+          2200L,
+          SystemTableDefinitions.SYS,
+          12_998L,
+          SystemTableDefinitions.INFORMATION_SCHEMA,
+          12_999L);
 
+  private static final Map<Long, Relation> SYSTEM_TABLES =
+      RelationReader.SYSTEM_TABLES.stream().collect(Collectors.toMap(Relation::oid, each -> each));
+
+  private final CatalogCache cache;
   private final Catalog catalog;
-  private final Principals principals;
-  private final Descriptions descriptions;
-  private final Map<String, Long> schemas = new LinkedHashMap<>();
-  private final Map<Long, Relation> relations = new LinkedHashMap<>();
-  private final List<Relation> listed = new ArrayList<>();
-  private final Map<QualifiedName, Relation> byName = new HashMap<>();
-  private final Map<Long, TableIndex> indexes = new LinkedHashMap<>();
-  private final Map<Long, List<TableIndex>> indexesByTable = new HashMap<>();
-  private final Map<Long, TableConstraint> constraints = new LinkedHashMap<>();
-  private final Map<Long, TypeDefinition> types = new LinkedHashMap<>();
-  private final Map<Long, FunctionDefinition> functions = new LinkedHashMap<>();
+  private final RelationReader relations;
 
-  /**
-   * Reads a catalog.
-   *
-   * @param columns tells the columns of views
-   */
-  CatalogObjects(Catalog catalog, RelationReader.ColumnsOfView columns) {
-    this.catalog = catalog;
-    this.principals = new Principals(catalog.access());
-    readSchemas();
-    catalog.types().values().forEach(type -> types.put(ObjectIds.of(type.id()), type));
-    catalog.functions().forEach(each -> functions.put(ObjectIds.of(each.id()), each));
-    for (TableIndex index : new IndexReader(catalog).read()) {
-      indexes.put(index.oid(), index);
-      indexesByTable.computeIfAbsent(index.table().id(), _ -> new ArrayList<>()).add(index);
-    }
-    for (Relation relation : new RelationReader(catalog, columns).read(indexes.values())) {
-      relations.put(relation.oid(), relation);
-      byName.put(relation.name(), relation);
-      if (!relation.name().schema().equals(SystemTableDefinitions.SYS)) {
-        listed.add(relation);
-      }
-    }
-    for (TableConstraint constraint : new ConstraintReader(catalog, indexes.values()).read()) {
-      constraints.put(constraint.oid(), constraint);
-    }
-    this.descriptions = new Descriptions(this);
-  }
-
-  Descriptions descriptions() {
-    return descriptions;
-  }
-
-  private void readSchemas() {
-    NamedIds ids = new NamedIds();
-    Set<String> names = new TreeSet<>(catalog.schemas());
-    names.add(SystemTableDefinitions.INFORMATION_SCHEMA);
-    names.add(SystemTableDefinitions.PG_CATALOG);
-    names.add(SystemTableDefinitions.SYS);
-    for (String name : names) {
-      schemas.put(
-          name,
-          switch (name) {
-            case SystemTableDefinitions.PG_CATALOG -> PG_CATALOG_OID;
-            case SystemTableDefinitions.INFORMATION_SCHEMA -> INFORMATION_SCHEMA_OID;
-            case SystemTableDefinitions.SYS -> SYS_OID;
-            case Catalog.DEFAULT_SCHEMA -> DEFAULT_SCHEMA_OID;
-            default -> ids.of(0, name);
-          });
-    }
+  CatalogObjects(CatalogCache cache, RelationReader.ColumnsOfView columns) {
+    this.cache = cache;
+    this.catalog = cache.directory.catalog();
+    this.relations = new RelationReader(catalog, columns);
   }
 
   Catalog catalog() {
     return catalog;
   }
 
+  ObjectDirectory directory() {
+    return cache.directory;
+  }
+
   Principals principals() {
-    return principals;
+    return cache.principals;
   }
 
-  /** The OIDs of all schemas by name. */
-  Map<String, Long> schemas() {
-    return schemas;
+  /** The comments of the objects with an OID, and perhaps of others. */
+  Descriptions descriptions(long oid) {
+    return new Descriptions(
+        new Listing(
+            this,
+            new Coverage.Some(
+                directory().withOid(oid).map(SchemaMember::id).collect(Collectors.toSet()),
+                Stream.ofNullable(schema(oid)).collect(Collectors.toSet()))));
   }
 
-  /** The OID of a schema that exists. */
+  /** The names of all schemas, in order. */
+  Set<String> schemas() {
+    Set<String> names = new TreeSet<>(catalog.schemas());
+    names.addAll(FIXED_SCHEMAS.keySet());
+    return names;
+  }
+
+  /** The OID of a schema; 0 if there is none. */
   long schemaOid(String name) {
-    return schemas.getOrDefault(name, 0L);
+    if (FIXED_SCHEMAS.get(name) instanceof Long fixed) {
+      return fixed;
+    }
+    return catalog.hasSchema(name) ? directory().oid(NamedObject.Kind.SCHEMA, 0, name) : 0;
   }
 
-  /** All but those of the schema sys, which are for our own tools: they have names alone. */
-  Collection<Relation> relations() {
-    return listed;
+  @Nullable String schema(long oid) {
+    for (Map.Entry<String, Long> fixed : FIXED_SCHEMAS.entrySet()) {
+      if (fixed.getValue() == oid) {
+        return fixed.getKey();
+      }
+    }
+    return directory().schema(oid);
   }
 
   @Nullable Relation relation(long oid) {
-    return relations.get(oid);
+    Relation relation =
+        SYSTEM_TABLES.containsKey(oid) ? SYSTEM_TABLES.get(oid) : cache.relations.get(oid);
+    if (relation == null) {
+      SchemaMember member = ObjectDirectory.listed(catalog, oid - ObjectIds.FIRST_OWN);
+      relation =
+          member != null
+              ? relations.read(member)
+              : index(oid) instanceof TableIndex index ? RelationReader.index(index) : null;
+      if (relation != null) {
+        cache.relations.put(oid, relation);
+      }
+    }
+    return relation;
   }
 
   @Nullable Relation relation(QualifiedName name) {
-    return byName.get(name);
-  }
-
-  Collection<TableIndex> indexes() {
-    return indexes.values();
+    if (SystemTableDefinitions.find(name.schema(), name.name()) instanceof SystemTable table) {
+      return relation(table.oid());
+    }
+    if (SchemaMember.relation(catalog, name) instanceof SchemaMember member) {
+      return relation(ObjectIds.of(member.id()));
+    }
+    if (catalog.tableOfIndex(name) instanceof TableDefinition table) {
+      for (TableIndex index : indexesOf(table.id())) {
+        if (index.name().equals(name)) {
+          return relation(index.oid());
+        }
+      }
+    }
+    return catalog.type(name) instanceof TypeDefinition type
+        ? relation(ObjectIds.of(type.id()))
+        : null;
   }
 
   @Nullable TableIndex index(long oid) {
-    return indexes.get(oid);
+    return directory()
+        .withOid(oid)
+        .flatMap(owner -> indexesOf(owner.id()).stream())
+        .filter(index -> index.oid() == oid)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The indexes of a table. */
   List<TableIndex> indexesOf(long tableId) {
-    return indexesByTable.getOrDefault(tableId, List.of());
-  }
-
-  Collection<TableConstraint> constraints() {
-    return constraints.values();
+    return catalog.table(tableId) instanceof TableDefinition table
+        ? cache.indexes.computeIfAbsent(tableId, _ -> new IndexReader(directory()).read(table))
+        : List.of();
   }
 
   @Nullable TableConstraint constraint(long oid) {
-    return constraints.get(oid);
+    return directory()
+        .withOid(oid)
+        .flatMap(owner -> constraintsOf(owner.id()).stream())
+        .filter(constraint -> constraint.oid() == oid)
+        .findFirst()
+        .orElse(null);
   }
 
-  /** The types that users have defined, by OID. */
-  Map<Long, TypeDefinition> types() {
-    return types;
+  /** The constraints of a table or a domain. */
+  List<TableConstraint> constraintsOf(long ownerId) {
+    return cache.constraints.computeIfAbsent(
+        ownerId, _ -> new ConstraintReader(this).read(ownerId));
   }
 
-  /** The functions that users have defined, by OID. */
-  Map<Long, FunctionDefinition> functions() {
-    return functions;
+  long policyOid(long tableId, String name) {
+    return directory().oid(NamedObject.Kind.POLICY, tableId, name);
+  }
+
+  /** A type that a user has defined, or null. */
+  @Nullable TypeDefinition type(long oid) {
+    return catalog.type(oid - ObjectIds.FIRST_OWN);
+  }
+
+  /** A function that a user has defined, or null. */
+  @Nullable FunctionDefinition function(long oid) {
+    return catalog.function(oid - ObjectIds.FIRST_OWN);
   }
 }

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatalogRows {
   private final SystemTable table;
+  private final Listing wanted;
   private final Map<String, Integer> ordinals = new HashMap<>();
   private final List<ColumnBuilder> builders = new ArrayList<>();
   private final List<@Nullable Object> defaults = new ArrayList<>();
   private int rows;
 
-  CatalogRows(SystemTable table) {
+  CatalogRows(SystemTable table, Listing wanted) {
+    this.wanted = wanted;
     this.table = table;
     for (SystemTable.Column column : table.columns()) {
       ordinals.put(column.name(), builders.size());
@@ -33,6 +35,11 @@ final class CatalogRows {
       defaults.add(
           column.isHidden() ? Long.valueOf(table.oid()) : unsaid(column.type().kind(), column));
     }
+  }
+
+  /** The objects whose rows are needed. A table with a {@link KeyColumn} must list no others. */
+  Listing wanted() {
+    return wanted;
   }
 
   private static @Nullable Object unsaid(TypeKind kind, SystemTable.Column column) {

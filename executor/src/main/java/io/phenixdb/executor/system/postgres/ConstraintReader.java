@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.system.directory.NamedObject;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -8,38 +9,30 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the constraints of the tables and domains of a catalog. */
+/** Lists the constraints of a table or a domain. Used once. */
 final class ConstraintReader {
   private final Catalog catalog;
-  private final Map<Long, List<TableIndex>> keys = new HashMap<>();
-  private final NamedIds ids = new NamedIds();
+  private final CatalogObjects objects;
   private final List<TableConstraint> constraints = new ArrayList<>();
 
-  ConstraintReader(Catalog catalog, Collection<TableIndex> indexes) {
-    this.catalog = catalog;
-    for (TableIndex index : indexes) {
-      if (index.unique() || index.constraint() != null) {
-        keys.computeIfAbsent(index.table().id(), id -> new ArrayList<>()).add(index);
-      }
-    }
+  ConstraintReader(CatalogObjects objects) {
+    this.catalog = objects.catalog();
+    this.objects = objects;
   }
 
-  List<TableConstraint> read() {
-    for (TableDefinition table : catalog.tables().values()) {
+  List<TableConstraint> read(long ownerId) {
+    if (catalog.table(ownerId) instanceof TableDefinition table) {
       table.declaredKeys().forEach(key -> key(table, key));
-      keys.getOrDefault(table.id(), List.of()).forEach(this::ofIndex);
+      objects.indexesOf(table.id()).forEach(this::ofIndex);
       table.foreignKeys().forEach(key -> foreignKey(table, key));
       table.checks().forEach(check -> check(table, check));
     }
-    for (TypeDefinition domain : catalog.types().values()) {
+    if (catalog.type(ownerId) instanceof TypeDefinition domain) {
       domain.checks().forEach(check -> check(domain, check));
     }
     return constraints;
@@ -54,7 +47,7 @@ final class ConstraintReader {
       char kind =
           key.equals(table.primaryKey()) ? TableConstraint.PRIMARY_KEY : TableConstraint.UNIQUE;
       TableIndex index =
-          keys.getOrDefault(table.id(), List.of()).stream()
+          objects.indexesOf(table.id()).stream()
               .filter(each -> each.name().name().equals(key.name()))
               .findFirst()
               .orElseThrow();
@@ -93,9 +86,13 @@ final class ConstraintReader {
       @Nullable TableIndex index,
       @Nullable ForeignKeyDefinition foreign,
       @Nullable String condition) {
+    NamedObject.Kind named =
+        foreign != null
+            ? NamedObject.Kind.FOREIGN_KEY
+            : condition != null ? NamedObject.Kind.CHECK : NamedObject.Kind.KEY;
     constraints.add(
         new TableConstraint(
-            ids.of(table.id(), name),
+            objects.directory().oid(named, table.id(), name),
             name,
             table.name().schema(),
             kind,
@@ -111,7 +108,7 @@ final class ConstraintReader {
   private void check(TypeDefinition domain, CheckDefinition check) {
     constraints.add(
         new TableConstraint(
-            ids.of(domain.id(), check.name()),
+            objects.directory().oid(NamedObject.Kind.CHECK, domain.id(), check.name()),
             check.name(),
             domain.name().schema(),
             TableConstraint.CHECK,
@@ -127,8 +124,10 @@ final class ConstraintReader {
   /** The unique index over some columns of a table, in whatever order. */
   private @Nullable TableIndex index(TableDefinition table, List<Integer> columns) {
     var wanted = new HashSet<>(columns.stream().map(table.columns()::get).toList());
-    for (TableIndex index : keys.getOrDefault(table.id(), List.of())) {
-      if (index.constraint() == null && new HashSet<>(index.keys()).equals(wanted)) {
+    for (TableIndex index : objects.indexesOf(table.id())) {
+      if (index.unique()
+          && index.constraint() == null
+          && new HashSet<>(index.keys()).equals(wanted)) {
         return index;
       }
     }

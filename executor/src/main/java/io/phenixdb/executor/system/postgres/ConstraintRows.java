@@ -25,7 +25,7 @@ final class ConstraintRows {
   }
 
   void indexes(CatalogRows rows) {
-    for (TableIndex index : objects.indexes()) {
+    for (TableIndex index : rows.wanted().indexes()) {
       Relation table = relation(index.table());
       List<ColumnDefinition> all = new ArrayList<>(index.keys());
       all.addAll(index.included());
@@ -93,7 +93,7 @@ final class ConstraintRows {
   }
 
   void constraints(CatalogRows rows) {
-    for (TableConstraint constraint : objects.constraints()) {
+    for (TableConstraint constraint : rows.wanted().constraints()) {
       TableDefinition table = constraint.table();
       ForeignKeyDefinition foreign = constraint.foreign();
       TableDefinition referenced = constraint.referenced();
@@ -174,10 +174,10 @@ final class ConstraintRows {
   }
 
   void policies(CatalogRows rows) {
-    NamedIds ids = new NamedIds();
-    for (RowPolicy policy : objects.catalog().rowPolicies().policies()) {
+
+    for (RowPolicy policy : rows.wanted().policies()) {
       rows.add(
-          "oid", ids.of(policy.tableId(), policy.name()),
+          "oid", objects.policyOid(policy.tableId(), policy.name()),
           "polname", policy.name(),
           "polrelid", ObjectIds.of(policy.tableId()),
           "polcmd", command(policy.command()),

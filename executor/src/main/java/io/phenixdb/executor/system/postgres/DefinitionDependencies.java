@@ -13,7 +13,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +31,6 @@ final class DefinitionDependencies {
   private final SchemaNames schemas;
   private final CatalogRows rows;
   private final Catalog catalog;
-  private final Map<Reference, Long> constraints = new HashMap<>();
 
   /** A row of a system table, and the number of a column or 0. */
   private record Address(String table, long oid, int column) {
@@ -46,19 +44,10 @@ final class DefinitionDependencies {
     this.schemas = schemas;
     this.rows = rows;
     this.catalog = objects.catalog();
-    for (TableConstraint each : objects.constraints()) {
-      long owner =
-          each.table() == null ? each.domainOid() - ObjectIds.FIRST_OWN : each.table().id();
-      constraints.put(
-          each.kind() == TableConstraint.PRIMARY_KEY
-              ? Reference.toPrimaryKey(owner)
-              : new Reference(owner, each.name()),
-          each.oid());
-    }
   }
 
   void addAll() {
-    for (long ownerId : StoredTexts.owners(catalog)) {
+    for (long ownerId : rows.wanted().ids()) {
       Map<Address, Set<Reference>> uses = new LinkedHashMap<>();
       for (StoredText text : StoredTexts.of(catalog, ownerId)) {
         addresses(text)
@@ -68,7 +57,7 @@ final class DefinitionDependencies {
       }
       uses.forEach((address, used) -> addUses(ownerId, address, used));
     }
-    for (TableDefinition table : catalog.tables().values()) {
+    for (TableDefinition table : rows.wanted().tables()) {
       Address whole = new Address(CLASS, ObjectIds.of(table.id()));
       Lineage.of(table).parentIds().forEach(parent -> add(whole, Reference.to(parent)));
       add(whole, Reference.to(Lineage.of(table).typeId()));
@@ -79,12 +68,12 @@ final class DefinitionDependencies {
                   address(new Reference(table.id(), column.name())),
                   typeOf(column.type(), column.domainId())));
     }
-    for (TypeDefinition type : catalog.types().values()) {
+    for (TypeDefinition type : rows.wanted().types().values()) {
       catalog
           .typesUsing(type.id())
           .forEach(user -> add(address(Reference.to(user.id())), Reference.to(type.id())));
     }
-    for (TriggerDefinition trigger : catalog.triggers()) {
+    for (TriggerDefinition trigger : rows.wanted().triggers()) {
       add(
           new Address("pg_trigger", ObjectIds.of(trigger.id())),
           Reference.to(trigger.functionId()));
@@ -121,8 +110,9 @@ final class DefinitionDependencies {
       case DEFAULT, GENERATED ->
           Stream.of(new Address("pg_attrdef", ObjectIds.named(oid, text.part(), 0)));
       case CHECK, DOMAIN_CHECK ->
-          Stream.ofNullable(constraints.get(new Reference(text.ownerId(), text.part())))
-              .map(each -> new Address("pg_constraint", each));
+          objects.constraintsOf(text.ownerId()).stream()
+              .filter(each -> each.name().equals(text.part()))
+              .map(each -> new Address("pg_constraint", each.oid()));
       case INDEX ->
           objects.indexesOf(text.ownerId()).stream()
               .filter(index ->
@@ -130,7 +120,7 @@ final class DefinitionDependencies {
                       || index.keys().stream().anyMatch(key -> key.id() == text.partId()))
               .map(index -> new Address(CLASS, index.oid()));
       case POLICY ->
-          Stream.of(new Address("pg_policy", ObjectIds.named(text.ownerId(), text.part(), 0)));
+          Stream.of(new Address("pg_policy", objects.policyOid(text.ownerId(), text.part())));
       case TRIGGER -> Stream.of(new Address("pg_trigger", ObjectIds.of(text.partId())));
       case PROPERTY -> Stream.of(new Address(CLASS, ObjectIds.of(text.partId())));
       case TIER_POLICY -> Stream.empty();
@@ -141,9 +131,12 @@ final class DefinitionDependencies {
 
   private @Nullable Address address(Reference reference) {
     long oid = ObjectIds.of(reference.objectId());
-    if (reference.equals(Reference.toPrimaryKey(reference.objectId()))
-        && constraints.get(reference) instanceof Long key) {
-      return new Address("pg_constraint", key);
+    if (reference.equals(Reference.toPrimaryKey(reference.objectId()))) {
+      for (TableConstraint each : objects.constraintsOf(reference.objectId())) {
+        if (each.kind() == TableConstraint.PRIMARY_KEY) {
+          return new Address("pg_constraint", each.oid());
+        }
+      }
     }
     return switch (SchemaMember.of(catalog, reference.objectId())) {
       case null -> null;

@@ -29,7 +29,7 @@ final class DependencyRows {
   /** What makes views what they are: PostgreSQL has a rule for each. */
   void rules(CatalogRows rows) {
     new DumpRules(objects, schemas).rules(rows);
-    for (Relation view : objects.relations()) {
+    for (Relation view : rows.wanted().relations()) {
       if (isView(view)) {
         rows.add(
             "oid",
@@ -60,12 +60,12 @@ final class DependencyRows {
     new DumpRules(objects, schemas).dependencies(rows);
     new DefinitionDependencies(objects, schemas, rows).addAll();
     for (PostgresType type : PostgresType.values()) {
-      if (TypeRows.isOfExtension(type)) {
+      if (rows.wanted().hasBuiltIns() && TypeRows.isOfExtension(type)) {
         ofPgvector(rows, type.oid());
         ofPgvector(rows, type.arrayOid());
       }
     }
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (isView(relation)) {
         dependency(rows, "pg_rewrite", ObjectIds.ruleOf(relation.oid()), relation.oid(), INTERNAL);
       }

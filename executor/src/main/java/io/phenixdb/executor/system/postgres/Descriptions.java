@@ -6,13 +6,16 @@ import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Comment;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The comments of a catalog's objects, as pg_description lists them. Immutable. */
+/** The comments of some objects, as pg_description lists them. Immutable. */
 final class Descriptions {
   private final Map<Key, String> texts = new LinkedHashMap<>();
 
@@ -24,18 +27,35 @@ final class Descriptions {
    */
   private record Key(long oid, String table, int column) {}
 
-  Descriptions(CatalogObjects objects) {
-    // As in PostgreSQL: dumps leave this one out.
-    put(objects.schemaOid(Catalog.DEFAULT_SCHEMA), "pg_namespace", 0, "standard public schema");
-    for (Relation relation : objects.relations()) {
+  Descriptions(Listing wanted) {
+    CatalogObjects objects = wanted.objects();
+    Catalog catalog = objects.catalog();
+    Collection<String> schemas = wanted.schemas();
+    if (schemas.contains(Catalog.DEFAULT_SCHEMA)) {
+      // As in PostgreSQL: dumps leave this one out.
+      put(objects.schemaOid(Catalog.DEFAULT_SCHEMA), "pg_namespace", 0, "standard public schema");
+    }
+    for (Relation relation : wanted.relations()) {
       put(relation.oid(), "pg_class", 0, relation.comment());
       relation
           .columns()
           .forEach(column -> put(relation.oid(), "pg_class", column.number(), column.comment()));
     }
-    objects.types().forEach((oid, type) -> put(oid, "pg_type", 0, type.comment()));
-    objects.functions().forEach((oid, function) -> put(oid, "pg_proc", 0, function.comment()));
-    objects.catalog().comments().forEach(comment -> add(comment, objects));
+    wanted.types().forEach((oid, type) -> put(oid, "pg_type", 0, type.comment()));
+    wanted.functions().forEach((oid, function) -> put(oid, "pg_proc", 0, function.comment()));
+    Set<Long> owners = new TreeSet<>(wanted.ids());
+    wanted.triggers().forEach(trigger -> owners.add(trigger.id()));
+    if (!(wanted.coverage() instanceof Coverage.BuiltIn)) {
+      catalog.servers().forEach(server -> owners.add(server.id()));
+      if (!schemas.isEmpty() || !catalog.collations().isEmpty()) {
+        owners.add(0L);
+      }
+    }
+    owners.stream()
+        .flatMap(id -> catalog.commentsOf(id).stream())
+        .filter(
+            comment -> comment.kind() != Comment.Kind.SCHEMA || schemas.contains(comment.name()))
+        .forEach(comment -> add(comment, objects));
   }
 
   private void put(long oid, String table, int column, @Nullable String text) {
@@ -57,7 +77,7 @@ final class Descriptions {
       case VIEW, SEQUENCE, GRAPH -> put(oid, "pg_class", 0, text);
       case TRIGGER -> put(oid, "pg_trigger", 0, text);
       case POLICY ->
-          put(ObjectIds.named(comment.ownerId(), comment.name(), 0), "pg_policy", 0, text);
+          put(objects.policyOid(comment.ownerId(), comment.name()), "pg_policy", 0, text);
       case VIEW_COLUMN -> {
         int column = requireNonNull(objects.relation(oid)).numberOf(comment.name());
         put(oid, "pg_class", column, column == 0 ? null : text);
@@ -67,11 +87,8 @@ final class Descriptions {
               .filter(index -> index.name().name().equals(comment.name()))
               .forEach(index -> put(index.oid(), "pg_class", 0, text));
       case CONSTRAINT ->
-          objects.constraints().stream()
-              .filter(each ->
-                  each.table() != null
-                      && each.table().id() == comment.ownerId()
-                      && each.name().equals(comment.name()))
+          objects.constraintsOf(comment.ownerId()).stream()
+              .filter(each -> each.name().equals(comment.name()))
               .forEach(each -> put(each.oid(), "pg_constraint", 0, text));
     }
   }

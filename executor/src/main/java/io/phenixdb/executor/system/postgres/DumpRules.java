@@ -9,7 +9,6 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Transaction;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -31,25 +30,21 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
     return ObjectIds.named(tableId, "$supplement", 0);
   }
 
-  private List<TableDefinition> tables() {
-    return objects.catalog().tables().values().stream()
-        .filter(table -> schemas.forDump() && supplement(table).exists())
-        .toList();
-  }
-
   void rules(CatalogRows rows) {
-    for (TableDefinition table : tables()) {
-      rows.add(
-          "oid",
-          oid(table.id()),
-          "rulename",
-          "phenixdb",
-          "ev_class",
-          ObjectIds.of(table.id()),
-          "ev_type",
-          '2',
-          "ev_enabled",
-          'O');
+    for (TableDefinition table : rows.wanted().tables()) {
+      if (schemas.forDump() && supplement(table).exists()) {
+        rows.add(
+            "oid",
+            oid(table.id()),
+            "rulename",
+            "phenixdb",
+            "ev_class",
+            ObjectIds.of(table.id()),
+            "ev_type",
+            '2',
+            "ev_enabled",
+            'O');
+      }
     }
   }
 
@@ -68,7 +63,7 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
       return;
     }
     Catalog catalog = objects.catalog();
-    for (Relation view : objects.relations()) {
+    for (Relation view : rows.wanted().relations()) {
       String sql = view.sql();
       if (sql == null || view.kind() == Relation.GRAPH) {
         continue;

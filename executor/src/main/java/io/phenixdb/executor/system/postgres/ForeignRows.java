@@ -59,7 +59,7 @@ record ForeignRows(CatalogObjects objects) {
   }
 
   void tables(CatalogRows rows) {
-    for (TableDefinition table : objects.catalog().tables().values()) {
+    for (TableDefinition table : rows.wanted().tables()) {
       if (table.foreign() instanceof ForeignTable foreign) {
         rows.add(
             "ftrelid",

@@ -103,10 +103,8 @@ final class FunctionCalls implements CatalogCalls {
       case PG_MY_TEMP_SCHEMA -> ownTemporarySchema();
       case PG_IS_OTHER_TEMP_SCHEMA ->
           (Long) present(first) != ownTemporarySchema()
-              && objects.schemas().entrySet().stream()
-                  .anyMatch(schema ->
-                      schema.getValue().equals(first)
-                          && schema.getKey().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX));
+              && objects.schema((Long) present(first)) instanceof String schema
+              && schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
       case PG_TYPE_IS_VISIBLE -> types.isVisible((Long) present(first));
       case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction((Long) present(first));
       // They stand in pg_catalog, which every session searches.
@@ -262,7 +260,7 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private @Nullable String function(CatalogFunction wanted, long oid) {
-    FunctionDefinition function = objects.functions().get(oid);
+    FunctionDefinition function = objects.function(oid);
     if (function == null) {
       return null;
     }
@@ -308,20 +306,20 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private boolean isVisibleFunction(long oid) {
-    FunctionDefinition function = objects.functions().get(oid);
+    FunctionDefinition function = objects.function(oid);
     return function == null || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
   }
 
   private @Nullable String comment(long oid, @Nullable String table) {
     return table == null
-        ? objects.descriptions().of(oid)
-        : objects.descriptions().of(oid, table.toLowerCase(Locale.ROOT), 0);
+        ? objects.descriptions(oid).of(oid)
+        : objects.descriptions(oid).of(oid, table.toLowerCase(Locale.ROOT), 0);
   }
 
   private @Nullable String columnComment(long oid, long number) {
     return number < 1 || number > Short.MAX_VALUE
         ? null
-        : objects.descriptions().of(oid, "pg_class", (int) number);
+        : objects.descriptions(oid).of(oid, "pg_class", (int) number);
   }
 
   private List<String> schemas(boolean withSystem) {

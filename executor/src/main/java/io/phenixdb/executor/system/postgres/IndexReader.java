@@ -1,5 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.system.directory.NamedObject;
+import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -17,35 +19,34 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lists the indexes of a catalog: secondary ones, those behind keys, vector and full-text indexes.
+ * Lists the indexes of a table: secondary ones, those behind keys, vector and full-text indexes.
  */
 final class IndexReader {
   private final Catalog catalog;
-  private final NamedIds ids = new NamedIds();
-  private final List<TableIndex> indexes = new ArrayList<>();
+  private final ObjectDirectory directory;
 
-  IndexReader(Catalog catalog) {
-    this.catalog = catalog;
+  IndexReader(ObjectDirectory directory) {
+    this.catalog = directory.catalog();
+    this.directory = directory;
   }
 
-  List<TableIndex> read() {
-    for (TableDefinition table : catalog.tables().values()) {
-      Set<String> names = new HashSet<>();
-      for (IndexDefinition index : catalog.indexesOf(table.id())) {
-        names.add(index.name().name());
-        indexes.add(secondary(table, index));
+  List<TableIndex> read(TableDefinition table) {
+    List<TableIndex> indexes = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (IndexDefinition index : catalog.indexesOf(table.id())) {
+      names.add(index.name().name());
+      indexes.add(secondary(table, index));
+    }
+    for (KeyDefinition key : table.declaredKeys()) {
+      if (!names.contains(key.name())) {
+        indexes.add(ofKey(table, key));
       }
-      for (KeyDefinition key : table.declaredKeys()) {
-        if (!names.contains(key.name())) {
-          indexes.add(ofKey(table, key));
-        }
-      }
-      for (VectorIndexDefinition index : catalog.vectorIndexesOf(table.id())) {
-        indexes.add(ofVectors(table, index));
-      }
-      for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
-        indexes.add(ofTexts(table, index));
-      }
+    }
+    for (VectorIndexDefinition index : catalog.vectorIndexesOf(table.id())) {
+      indexes.add(ofVectors(table, index));
+    }
+    for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
+      indexes.add(ofTexts(table, index));
     }
     return indexes;
   }
@@ -72,7 +73,7 @@ final class IndexReader {
 
   private TableIndex ofKey(TableDefinition table, KeyDefinition key) {
     return new TableIndex(
-        ids.of(table.id(), key.name()),
+        directory.oid(NamedObject.Kind.KEY_INDEX, table.id(), key.name()),
         new QualifiedName(table.name().schema(), key.name()),
         table,
         columns(table, key.columns()),

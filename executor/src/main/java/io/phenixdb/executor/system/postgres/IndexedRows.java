@@ -61,10 +61,7 @@ final class IndexedRows {
       case ScanKeys.Numbers numbers ->
           numbers.values().stream().map(value -> index.getOrDefault(value, List.of())).toList();
       case ScanKeys.Names names ->
-          names.patterns().stream()
-              .flatMap(each -> each.select(index.tailMap(each.prefix()), String.class::cast))
-              .map(Map.Entry::getValue)
-              .toList();
+          names.select(index::tailMap, String.class::cast).map(Map.Entry::getValue).toList();
     };
   }
 

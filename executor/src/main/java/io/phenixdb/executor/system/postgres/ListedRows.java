@@ -25,7 +25,7 @@ final class ListedRows {
   }
 
   void tables(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.kind() == Relation.TABLE) {
         TableDefinition table = relation.table();
         rows.add(
@@ -46,7 +46,7 @@ final class ListedRows {
   }
 
   void views(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.kind() == Relation.VIEW) {
         rows.add(
             "schemaname", schema(relation),
@@ -58,7 +58,7 @@ final class ListedRows {
   }
 
   void materializedViews(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.kind() == Relation.MATERIALIZED_VIEW) {
         rows.add(
             "schemaname", schema(relation),
@@ -73,7 +73,7 @@ final class ListedRows {
   }
 
   void indexes(CatalogRows rows) {
-    for (TableIndex index : objects.indexes()) {
+    for (TableIndex index : rows.wanted().indexes()) {
       rows.add(
           "schemaname", schemas.shown(index.name().schema()),
           "tablename", index.table().name().name(),
@@ -83,7 +83,7 @@ final class ListedRows {
   }
 
   void sequences(CatalogRows rows) {
-    for (SequenceDefinition sequence : objects.catalog().sequences().values()) {
+    for (SequenceDefinition sequence : rows.wanted().sequences()) {
       SecuredObject object = SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id());
       rows.add(
           "schemaname", schemas.shown(sequence.name().schema()),
@@ -100,7 +100,7 @@ final class ListedRows {
   }
 
   void policies(CatalogRows rows) {
-    for (RowPolicy policy : objects.catalog().rowPolicies().policies()) {
+    for (RowPolicy policy : rows.wanted().policies()) {
       TableDefinition table = Objects.requireNonNull(objects.catalog().table(policy.tableId()));
       rows.add(
           "schemaname", schemas.shown(table.name().schema()),

@@ -13,7 +13,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -110,13 +109,13 @@ final class ObjectNames {
 
   /** The OID of a schema as the session calls it, or null. */
   @Nullable Long schema(String shown) {
-    for (Map.Entry<String, Long> schema : objects.schemas().entrySet()) {
-      if (schemas.shown(schema.getKey()).equals(shown)) {
-        return schema.getValue();
+    for (String name : List.of(shown, SchemaNames.stored(shown))) {
+      if (schemas.shown(name).equals(shown) && objects.schemaOid(name) != 0) {
+        return objects.schemaOid(name);
       }
     }
     return shown.equals(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
-        ? objects.schemas().get(Catalog.DEFAULT_SCHEMA)
+        ? Long.valueOf(objects.schemaOid(Catalog.DEFAULT_SCHEMA))
         : null;
   }
 
@@ -204,12 +203,9 @@ final class ObjectNames {
   }
 
   private @Nullable String schemaText(long oid) {
-    for (Map.Entry<String, Long> schema : objects.schemas().entrySet()) {
-      if (schema.getValue() == oid) {
-        return SchemaNames.quoted(schemas.shown(schema.getKey()));
-      }
-    }
-    return null;
+    return objects.schema(oid) instanceof String name
+        ? SchemaNames.quoted(schemas.shown(name))
+        : null;
   }
 
   private @Nullable String role(long oid) {
@@ -218,7 +214,7 @@ final class ObjectNames {
   }
 
   private @Nullable String functionText(long oid, boolean withArguments) {
-    FunctionDefinition function = objects.functions().get(oid);
+    FunctionDefinition function = objects.function(oid);
     if (function == null) {
       return TypeFunctions.name(oid) instanceof String name
           ? name

@@ -5,30 +5,30 @@ import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
+import io.phenixdb.executor.system.directory.ObjectDirectory;
+import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.planner.catalog.system.SystemTable;
-import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of pg_catalog, and the functions about what they list. Thread-safe.
  *
- * <p>What follows from the catalog alone is computed once for each of its versions, as clients ask
- * dozens of questions when they begin. The versions that were used last are kept, those of open
- * transactions among them.
+ * <p>A scan produces the rows of the objects that its keys lead to. Rows are cached for the
+ * versions of the catalog that were used last, including those of open transactions.
  */
 public final class PostgresCatalog {
   /** Tables about what the database does not have. */
@@ -77,10 +77,12 @@ public final class PostgresCatalog {
   private final StorageEngine engine;
   private final SessionRegistry sessions;
   private final StatementStatistics statements;
-  private final BiFunction<ViewDefinition, ExecutionContext, List<ResultColumn>> viewColumns;
+  private final ViewColumns viewColumns;
 
   /** Most recently used first; guarded by itself. */
-  private final Deque<Version> recent = new ArrayDeque<>();
+  private final Deque<CatalogCache> recent = new ArrayDeque<>();
+
+  private final Map<String, IndexedRows> builtInRows = new ConcurrentHashMap<>();
 
   /**
    * The catalog of an engine's database.
@@ -92,56 +94,46 @@ public final class PostgresCatalog {
       StorageEngine engine,
       SessionRegistry sessions,
       StatementStatistics statements,
-      BiFunction<ViewDefinition, ExecutionContext, List<ResultColumn>> viewColumns) {
+      ViewColumns viewColumns) {
     this.engine = engine;
     this.sessions = sessions;
     this.statements = statements;
     this.viewColumns = viewColumns;
   }
 
-  /** A version of the catalog with the tables that were read of it. */
-  private record Version(CatalogObjects objects, Map<Table, IndexedRows> tables) {}
-
-  /** A table as sessions see it that name objects alike. */
-  private record Table(String name, SchemaNames schemas) {}
-
-  private Version version(ExecutionContext context) {
+  @SuppressWarnings("ReferenceEquality")
+  private CatalogCache cache(ExecutionContext context) {
     Catalog catalog = context.transaction().catalog();
-    Version version = kept(catalog);
-    if (version == null) {
-      version =
-          new Version(
-              new CatalogObjects(catalog, view -> viewColumns.apply(view, context)),
-              new ConcurrentHashMap<>());
-      synchronized (recent) {
-        recent.addFirst(version);
-        if (recent.size() > KEPT_VERSIONS) {
-          recent.removeLast();
-        }
+    synchronized (recent) {
+      CatalogCache cache =
+          recent.stream()
+              .filter(each -> each.directory.catalog() == catalog)
+              .findFirst()
+              .orElseGet(() -> new CatalogCache((CatalogVersion) catalog, recent.peekFirst()));
+      recent.remove(cache);
+      recent.addFirst(cache);
+      if (recent.size() > KEPT_VERSIONS) {
+        recent.removeLast();
       }
+      return cache;
     }
-    return version;
   }
 
-  @SuppressWarnings("ReferenceEquality")
-  private @Nullable Version kept(Catalog catalog) {
-    synchronized (recent) {
-      for (Iterator<Version> versions = recent.iterator(); versions.hasNext(); ) {
-        Version version = versions.next();
-        if (version.objects().catalog() == catalog) {
-          versions.remove();
-          recent.addFirst(version);
-          return version;
-        }
-      }
-      return null;
-    }
+  private CatalogObjects objects(CatalogCache cache, ExecutionContext context) {
+    return new CatalogObjects(
+        cache, view -> viewColumns.of(view, cache.directory.catalog(), context));
+  }
+
+  /** The directory of the catalog that a statement sees. */
+  public ObjectDirectory directory(ExecutionContext context) {
+    return cache(context).directory;
   }
 
   /** The functions for one statement. */
   public CatalogCalls calls(ExecutionContext context) {
+    CatalogObjects objects = objects(cache(context), context);
     return new FunctionCalls(
-        version(context).objects(),
+        objects,
         new Sizes(engine, context.transaction()),
         context,
         engine.members().isEmpty() || engine.mayWrite()
@@ -149,28 +141,37 @@ public final class PostgresCatalog {
             : Long.valueOf(
                 1000 * CommitTimestamp.millis(context.transaction().snapshotTimestamp())),
         engine,
-        new StatementRows(version(context).objects(), statements, context));
+        new StatementRows(objects, statements, context));
   }
 
   /** At least the rows of a table that have some keys, with all columns. */
   public List<Batch> read(
       SystemTable table, Map<Integer, ScanKeys> keys, ExecutionContext context) {
-    Version version = version(context);
-    SchemaNames schemas = SchemaNames.of(context, version.objects().catalog());
-    Consumer<CatalogRows> changing = changing(table.name(), version.objects(), schemas, context);
+    CatalogCache cache = cache(context);
+    CatalogObjects objects = objects(cache, context);
+    SchemaNames schemas = SchemaNames.of(context, objects.catalog());
+    Coverage coverage = new KeyResolver(objects, schemas).coverage(table, keys);
+    Consumer<CatalogRows> changing = changing(table.name(), objects, schemas, context);
     if (changing != null) {
-      return rows(table, changing).select(Map.of());
+      return rows(table, new Listing(objects, coverage), changing).select(Map.of());
     }
-    return version
-        .tables()
-        .computeIfAbsent(
-            new Table(table.name(), schemas),
-            key -> rows(table, lasting(table.name(), version.objects(), schemas)))
-        .select(keys);
+    Function<Coverage, IndexedRows> produce =
+        part -> rows(table, new Listing(objects, part), lasting(table.name(), objects, schemas));
+    List<Batch> found = new ArrayList<>();
+    if (coverage instanceof Coverage.Some) {
+      found.addAll(
+          builtInRows
+              .computeIfAbsent(table.name(), _ -> produce.apply(new Coverage.BuiltIn()))
+              .select(keys));
+    }
+    found.addAll(
+        cache.rows(table.name(), schemas, coverage, () -> produce.apply(coverage)).select(keys));
+    return found;
   }
 
-  private static IndexedRows rows(SystemTable table, Consumer<CatalogRows> producer) {
-    CatalogRows rows = new CatalogRows(table);
+  private static IndexedRows rows(
+      SystemTable table, Listing wanted, Consumer<CatalogRows> producer) {
+    CatalogRows rows = new CatalogRows(table, wanted);
     producer.accept(rows);
     return rows.build();
   }
@@ -213,7 +214,7 @@ public final class PostgresCatalog {
       case "pg_attribute" -> relations::attributes;
       case "pg_inherits" -> relations::inherits;
       case "pg_attrdef" -> relations::defaults;
-      case "pg_description" -> objects.descriptions()::rows;
+      case "pg_description" -> rows -> new Descriptions(rows.wanted()).rows(rows);
       case "pg_sequence" -> relations::sequences;
       case "pg_depend" -> dependencies::dependencies;
       case "pg_trigger" -> relations::triggers;

@@ -20,11 +20,19 @@ final class Principals {
   private static final long FOUNDER_OID = 10;
 
   private final AccessControl access;
-  private final Map<String, Long> oids = new HashMap<>();
-  private final Map<Long, RoleDefinition> roles = new LinkedHashMap<>();
+  private final Map<String, Long> oids;
+  private final Map<Long, RoleDefinition> roles;
 
-  Principals(AccessControl access) {
+  /** The roles of a version. Their OIDs are shared with another version that has the same roles. */
+  Principals(AccessControl access, @Nullable Principals other) {
     this.access = access;
+    if (other != null && other.access.roles().equals(access.roles())) {
+      this.oids = other.oids;
+      this.roles = other.roles;
+      return;
+    }
+    this.oids = new HashMap<>();
+    this.roles = new LinkedHashMap<>();
     if (access.role(FOUNDER) == null) {
       add(FOUNDER_OID, new RoleDefinition(FOUNDER, true, true, true, null, List.of()));
     }

@@ -11,7 +11,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Computes {@code has_table_privilege} and its kin for one user. Immutable. */
@@ -79,20 +78,19 @@ final class PrivilegeCalls {
       throw new DatabaseException(
           SqlState.INVALID_SCHEMA_NAME, "schema \"" + schema + "\" does not exist");
     }
-    for (Map.Entry<String, Long> known : objects.schemas().entrySet()) {
-      if (known.getValue().equals(oid)) {
-        boolean open = !objects.catalog().schemas().contains(known.getKey());
-        boolean usage = privileges.toUpperCase(Locale.ROOT).contains("USAGE");
-        return (open && usage) || any(role(role), SecuredObject.schema(known.getKey()), privileges);
-      }
+    String name = objects.schema(oid);
+    if (name == null) {
+      return null;
     }
-    return null;
+    boolean usage = privileges.toUpperCase(Locale.ROOT).contains("USAGE");
+    return (usage && !objects.catalog().hasSchema(name))
+        || any(role(role), SecuredObject.schema(name), privileges);
   }
 
   /** Whether a role has a privilege on a function. Everybody may call the built-in ones. */
   boolean onFunction(@Nullable Object role, Object function, String privileges) {
     Long oid = function instanceof Long number ? number : names.signature((String) function);
-    FunctionDefinition found = oid == null ? null : objects.functions().get(oid);
+    FunctionDefinition found = oid == null ? null : objects.function(oid);
     return found == null
         || any(role(role), SecuredObject.of(SecuredObject.Kind.FUNCTION, found.id()), privileges);
   }
@@ -107,7 +105,7 @@ final class PrivilegeCalls {
           SqlState.UNDEFINED_OBJECT, "type \"" + type + "\" does not exist");
     }
     TypeDefinition found =
-        objects.types().get(ObjectIds.elementOf(oid) == 0 ? oid : ObjectIds.elementOf(oid));
+        objects.type(ObjectIds.elementOf(oid) == 0 ? oid : ObjectIds.elementOf(oid));
     return found == null || any(role(role), found.secured(), privileges);
   }
 

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -20,19 +21,17 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists what pg_class does. */
+/** Describes objects as pg_class lists them. */
 final class RelationReader {
-  private static final List<Relation> SYSTEM_TABLES =
+  static final List<Relation> SYSTEM_TABLES =
       SystemTableDefinitions.all().stream().map(RelationReader::systemTable).toList();
 
   private final Catalog catalog;
   private final ColumnsOfView columnsOfView;
-  private final List<Relation> relations = new ArrayList<>();
 
   /** Tells the columns of a view; none when something that it needs does not exist any more. */
   @FunctionalInterface
@@ -45,60 +44,59 @@ final class RelationReader {
     this.columnsOfView = columnsOfView;
   }
 
-  List<Relation> read(Collection<TableIndex> indexes) {
-    catalog.tables().values().forEach(this::table);
-    catalog.views().values().forEach(this::view);
-    indexes.forEach(this::index);
-    for (SequenceDefinition sequence : catalog.sequences().values()) {
-      add(sequence.id(), sequence.name(), Relation.SEQUENCE, Kind.SEQUENCE, List.of(), null);
-    }
-    for (PropertyGraphDefinition graph : catalog.graphs().values()) {
-      add(
-          graph.id(),
-          graph.name(),
-          Relation.GRAPH,
-          Kind.GRAPH,
-          List.of(),
-          new GraphText(catalog::table).of(graph));
-    }
-    catalog.types().values().forEach(this::composite);
-    relations.addAll(SYSTEM_TABLES);
-    return relations;
+  /** The relation of a member; null for a function and for a type that is not composite. */
+  @Nullable Relation read(SchemaMember member) {
+    return switch (member) {
+      case TableDefinition table -> table(table);
+      case ViewDefinition view -> view(view);
+      case SequenceDefinition sequence ->
+          relation(
+              sequence.id(), sequence.name(), Relation.SEQUENCE, Kind.SEQUENCE, List.of(), null);
+      case PropertyGraphDefinition graph ->
+          relation(
+              graph.id(),
+              graph.name(),
+              Relation.GRAPH,
+              Kind.GRAPH,
+              List.of(),
+              new GraphText(catalog::table).of(graph));
+      case TypeDefinition type when !type.isDomain() && type.type().row() instanceof RowType row ->
+          composite(type, row);
+      default -> null;
+    };
   }
 
-  private void add(
+  private static Relation relation(
       long id,
       QualifiedName name,
       char kind,
       Kind secured,
       List<Attribute> columns,
       @Nullable String sql) {
-    relations.add(
-        new Relation(
-            ObjectIds.of(id), name, kind, SecuredObject.of(secured, id), columns, null, sql, null));
+    return new Relation(
+        ObjectIds.of(id), name, kind, SecuredObject.of(secured, id), columns, null, sql, null);
   }
 
-  private void table(TableDefinition table) {
-    relations.add(
-        new Relation(
-            ObjectIds.of(table.id()),
-            table.name(),
-            table.isForeign()
-                ? Relation.FOREIGN_TABLE
-                : table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
-            SecuredObject.of(Kind.TABLE, table.id()),
-            Attribute.of(table.columns(), catalog),
-            table,
-            table.query(),
-            table.comment()));
+  private Relation table(TableDefinition table) {
+    return new Relation(
+        ObjectIds.of(table.id()),
+        table.name(),
+        table.isForeign()
+            ? Relation.FOREIGN_TABLE
+            : table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
+        SecuredObject.of(Kind.TABLE, table.id()),
+        Attribute.of(table.columns(), catalog),
+        table,
+        table.query(),
+        table.comment());
   }
 
-  private void view(ViewDefinition view) {
+  private Relation view(ViewDefinition view) {
     List<Attribute> columns = new ArrayList<>();
     for (ResultColumn column : columnsOfView.of(view)) {
       columns.add(column(columns.size() + 1, column));
     }
-    add(view.id(), view.name(), Relation.VIEW, Kind.VIEW, columns, view.sql());
+    return relation(view.id(), view.name(), Relation.VIEW, Kind.VIEW, columns, view.sql());
   }
 
   /** A column of a view: one of a table keeps the type that users have defined for it. */
@@ -119,32 +117,28 @@ final class RelationReader {
     return Attribute.plain(number, column.label(), PostgresType.oid(type), type);
   }
 
-  private void composite(TypeDefinition type) {
-    RowType row = type.type().row();
-    if (row != null && !type.isDomain()) {
-      List<Attribute> columns = new ArrayList<>();
-      for (RowType.Field field : row.fields()) {
-        columns.add(
-            Attribute.plain(
-                columns.size() + 1,
-                field.name(),
-                Attribute.typeOid(field.type(), field.domainId(), catalog),
-                field.type()));
-      }
-      relations.add(
-          new Relation(
-              ObjectIds.of(type.id()),
-              type.name(),
-              Relation.COMPOSITE,
-              type.secured(),
-              columns,
-              null,
-              null,
-              null));
+  private Relation composite(TypeDefinition type, RowType row) {
+    List<Attribute> columns = new ArrayList<>();
+    for (RowType.Field field : row.fields()) {
+      columns.add(
+          Attribute.plain(
+              columns.size() + 1,
+              field.name(),
+              Attribute.typeOid(field.type(), field.domainId(), catalog),
+              field.type()));
     }
+    return new Relation(
+        ObjectIds.of(type.id()),
+        type.name(),
+        Relation.COMPOSITE,
+        type.secured(),
+        columns,
+        null,
+        null,
+        null);
   }
 
-  private void index(TableIndex index) {
+  static Relation index(TableIndex index) {
     List<Attribute> columns = new ArrayList<>();
     for (ColumnDefinition key :
         Stream.concat(index.keys().stream(), index.included().stream()).toList()) {
@@ -152,8 +146,7 @@ final class RelationReader {
       columns.add(
           Attribute.plain(columns.size() + 1, name, PostgresType.oid(key.type()), key.type()));
     }
-    relations.add(
-        new Relation(index.oid(), index.name(), Relation.INDEX, null, columns, null, null, null));
+    return new Relation(index.oid(), index.name(), Relation.INDEX, null, columns, null, null, null);
   }
 
   private static Relation systemTable(SystemTable table) {

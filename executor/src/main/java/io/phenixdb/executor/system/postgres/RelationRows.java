@@ -4,7 +4,7 @@ import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
@@ -16,11 +16,9 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.RowSecurity;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,31 +35,11 @@ final class RelationRows {
   }
 
   void classes(CatalogRows rows) {
-    Set<Long> indexed = new HashSet<>();
-    objects.indexes().forEach(index -> indexed.add(index.table().id()));
-    Set<Long> parents = new HashSet<>();
-    objects
-        .catalog()
-        .tables()
-        .values()
-        .forEach(table -> parents.addAll(Lineage.of(table).parentIds()));
-    Set<Long> triggered = new HashSet<>();
-    objects
-        .catalog()
-        .triggers()
-        .forEach(trigger -> triggered.add(ObjectIds.of(trigger.relationId())));
-    // PostgreSQL keeps foreign keys by triggers: psql looks for keys of such tables alone.
-    for (TableDefinition table : objects.catalog().tables().values()) {
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        triggered.add(ObjectIds.of(table.id()));
-        triggered.add(ObjectIds.of(key.referencedTableId()));
-      }
-    }
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       TableDefinition table = relation.table();
       long id = table == null ? 0 : table.id();
       RowSecurity security = objects.catalog().rowPolicies().security(id);
-      TableIndex index = objects.index(relation.oid());
+      TableIndex index = relation.kind() == Relation.INDEX ? objects.index(relation.oid()) : null;
       boolean stored = (table != null && !table.isForeign()) || relation.kind() == Relation.TABLE;
       rows.add(
           "oid",
@@ -81,25 +59,25 @@ final class RelationRows {
           "reltuples",
           -1,
           "relhasindex",
-          indexed.contains(id),
+          !objects.indexesOf(id).isEmpty(),
           "relpersistence",
           schemas.shown(relation.name().schema()).startsWith("pg_temp") ? 't' : 'p',
           "relkind",
           new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind(),
           "reloptions",
-          options(relation),
+          options(relation, index),
           "relnatts",
           relation.columns().size(),
           "relchecks",
           table == null ? 0 : table.checks().size(),
           "relhassubclass",
-          parents.contains(id),
+          !objects.catalog().heirsOf(id).isEmpty(),
           "reloftype",
           table == null || Lineage.of(table).typeId() == 0
               ? 0
               : ObjectIds.of(Lineage.of(table).typeId()),
           "relhastriggers",
-          triggered.contains(relation.oid()),
+          hasTriggers(relation),
           "relrowsecurity",
           security.enabled(),
           "relforcerowsecurity",
@@ -118,10 +96,10 @@ final class RelationRows {
   /**
    * The options of a view. A partition passes its reader's rights on, as an invoker's view does.
    */
-  private @Nullable List<String> options(Relation relation) {
+  private @Nullable List<String> options(Relation relation, @Nullable TableIndex index) {
     ViewDefinition view = objects.catalog().view(relation.name());
     List<String> options = new ArrayList<>();
-    if (objects.index(relation.oid()) instanceof TableIndex index) {
+    if (index != null) {
       new TreeMap<>(index.parameters()).forEach((name, value) -> options.add(name + "=" + value));
     }
     if (view != null && view.check() != null) {
@@ -136,8 +114,21 @@ final class RelationRows {
     return options.isEmpty() ? null : options;
   }
 
+  /**
+   * PostgreSQL enforces foreign keys with triggers, so psql looks for them only in tables that have
+   * triggers.
+   */
+  private boolean hasTriggers(Relation relation) {
+    Catalog catalog = objects.catalog();
+    long id = relation.oid() - ObjectIds.FIRST_OWN;
+    long ownerId = catalog.partitioned(id) instanceof TableDefinition parent ? parent.id() : id;
+    return catalog.triggersOf(ownerId).stream().anyMatch(trigger -> trigger.relationId() == id)
+        || (relation.table() instanceof TableDefinition table
+            && !(table.foreignKeys().isEmpty() && catalog.childrenOf(id).isEmpty()));
+  }
+
   void inherits(CatalogRows rows) {
-    for (TableDefinition table : objects.catalog().tables().values()) {
+    for (TableDefinition table : rows.wanted().tables()) {
       List<TableDefinition> parents = new Inheritance(objects.catalog()).parents(table);
       for (int i = 0; i < parents.size(); i++) {
         rows.add(
@@ -152,7 +143,7 @@ final class RelationRows {
   }
 
   void attributes(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       TableDefinition table = relation.table();
       for (Attribute column : relation.columns()) {
         PostgresType type = PostgresType.of(column.typeOid());
@@ -214,14 +205,14 @@ final class RelationRows {
 
   /** As the column's type has it: dumps write down what differs. */
   private char storage(Attribute column) {
-    TypeDefinition own = objects.types().get(column.typeOid());
+    TypeDefinition own = objects.type(column.typeOid());
     PostgresType type =
         PostgresType.of(own == null ? column.typeOid() : PostgresType.oid(own.type()));
     return type != null ? TypeRows.storage(type) : own != null && !own.isDomain() ? 'p' : 'x';
   }
 
   void defaults(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       for (Attribute column : relation.columns()) {
         if (column.expression() != null) {
           rows.add(
@@ -241,7 +232,7 @@ final class RelationRows {
   }
 
   void sequences(CatalogRows rows) {
-    for (SequenceDefinition sequence : objects.catalog().sequences().values()) {
+    for (SequenceDefinition sequence : rows.wanted().sequences()) {
       rows.add(
           "seqrelid", ObjectIds.of(sequence.id()),
           "seqtypid", PostgresType.oid(DataType.of(sequence.kind())),
@@ -255,7 +246,7 @@ final class RelationRows {
   }
 
   void triggers(CatalogRows rows) {
-    for (TriggerDefinition trigger : objects.catalog().triggers()) {
+    for (TriggerDefinition trigger : rows.wanted().triggers()) {
       int kind =
           (trigger.eachRow() ? 1 : 0)
               | switch (objects.catalog().timingOf(trigger)) {

@@ -5,7 +5,6 @@ import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Rows about schemas and who uses the database. */
@@ -20,12 +19,12 @@ final class RoleRows {
 
   /** All schemas but sys, as for its tables. */
   void namespaces(CatalogRows rows) {
-    for (Map.Entry<String, Long> schema : objects.schemas().entrySet()) {
-      SecuredObject object = SecuredObject.schema(schema.getKey());
-      if (!schema.getKey().equals(SystemTableDefinitions.SYS)) {
+    for (String schema : rows.wanted().schemas()) {
+      SecuredObject object = SecuredObject.schema(schema);
+      if (!schema.equals(SystemTableDefinitions.SYS)) {
         rows.add(
-            "oid", schema.getValue(),
-            "nspname", schemas.shown(schema.getKey()),
+            "oid", objects.schemaOid(schema),
+            "nspname", schemas.shown(schema),
             "nspowner", objects.principals().ownerOid(object),
             "nspacl", AccessLists.of(objects, object));
       }

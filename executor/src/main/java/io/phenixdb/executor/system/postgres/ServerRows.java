@@ -99,7 +99,7 @@ final class ServerRows {
 
   /** Rows in tables; what nobody counts is NULL. */
   void tableStatistics(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.table() != null) {
         rows.add(
             "relid", relation.oid(),
@@ -111,7 +111,7 @@ final class ServerRows {
   }
 
   void tableInput(CatalogRows rows) {
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.table() != null) {
         rows.add(
             "relid", relation.oid(),
@@ -122,7 +122,7 @@ final class ServerRows {
   }
 
   void indexStatistics(CatalogRows rows) {
-    for (TableIndex index : objects.indexes()) {
+    for (TableIndex index : rows.wanted().indexes()) {
       rows.add(
           "relid", ObjectIds.of(index.table().id()),
           "indexrelid", index.oid(),

@@ -64,7 +64,7 @@ record Sizes(StorageEngine engine, Transaction transaction) {
   /** Bytes of all tables and indexes. */
   long all(CatalogObjects objects) {
     long bytes = 0;
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : new Listing(objects, new Coverage.All()).relations()) {
       if (relation.table() != null) {
         bytes += Objects.requireNonNullElse(rows(relation), 0L);
         bytes += indexes(relation, objects);

@@ -66,7 +66,7 @@ final class TypeNames {
     if (element != null) {
       return element.text(modifier) + "[]";
     }
-    TypeDefinition type = objects.types().get(oid);
+    TypeDefinition type = objects.type(oid);
     if (type != null) {
       return schemas.text(type.name(), this::exists);
     }
@@ -85,7 +85,7 @@ final class TypeNames {
 
   /** Whether a name without a schema means a type. */
   boolean isVisible(long oid) {
-    TypeDefinition type = objects.types().get(oid);
+    TypeDefinition type = objects.type(oid);
     return type == null || schemas.isVisible(type.name(), this::exists);
   }
 

@@ -64,14 +64,20 @@ final class TypeRows {
     };
   }
 
-  void types(CatalogRows rows) {
+  private void builtInTypes(CatalogRows rows) {
     for (PostgresType type : PostgresType.values()) {
       builtIn(rows, type);
       if (type.arrayOid() != 0) {
         array(rows, type.arrayOid(), "_" + type.typeName(), schemaOf(type), type.oid());
       }
     }
-    objects
+  }
+
+  void types(CatalogRows rows) {
+    if (rows.wanted().hasBuiltIns()) {
+      builtInTypes(rows);
+    }
+    rows.wanted()
         .types()
         .forEach((oid, type) -> {
           if (type.isDomain()) {
@@ -93,7 +99,7 @@ final class TypeRows {
             enumeration(rows, oid, type);
           }
         });
-    for (Relation relation : objects.relations()) {
+    for (Relation relation : rows.wanted().relations()) {
       if (relation.typeOid() != 0) {
         rows.add(
             "oid",
@@ -214,8 +220,7 @@ final class TypeRows {
         "typowner",
         objects
             .principals()
-            .ownerOid(
-                objects.types().get(element) instanceof TypeDefinition own ? own.secured() : null),
+            .ownerOid(objects.type(element) instanceof TypeDefinition own ? own.secured() : null),
         "typlen",
         -1,
         "typtype",
@@ -356,7 +361,7 @@ final class TypeRows {
 
   void labels(CatalogRows rows) {
     NamedIds ids = new NamedIds();
-    objects
+    rows.wanted()
         .types()
         .forEach((oid, type) -> {
           EnumType enumeration = type.type().enumeration();
@@ -386,10 +391,7 @@ final class TypeRows {
   void collations(CatalogRows rows) {
     Set<Collation> all = new LinkedHashSet<>(BuiltInCollations.listed());
     all.addAll(objects.catalog().collations().values());
-    objects.catalog().tables().values().stream()
-        .flatMap(table -> table.columns().stream())
-        .flatMap(column -> Stream.ofNullable(column.collation()))
-        .forEach(all::add);
+    objects.directory().columnCollations().forEach(all::add);
     for (Collation collation : all) {
       boolean icu = collation.isLinguistic();
       rows.add(
@@ -434,7 +436,10 @@ final class TypeRows {
 
   /** The functions of users, and those that read and write values. */
   void functions(CatalogRows rows) {
-    objects.functions().forEach((oid, function) -> function(rows, oid, function));
+    rows.wanted().functions().forEach((oid, function) -> function(rows, oid, function));
+    if (!rows.wanted().hasBuiltIns()) {
+      return;
+    }
     TypeFunctions.all()
         .forEach((oid, name) ->
             rows.add(

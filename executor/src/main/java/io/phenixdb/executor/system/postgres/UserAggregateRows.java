@@ -11,7 +11,7 @@ final class UserAggregateRows {
   private UserAggregateRows() {}
 
   static void add(CatalogObjects objects, TypeNames types, CatalogRows rows) {
-    objects
+    rows.wanted()
         .functions()
         .forEach((oid, function) -> {
           if (function.traits().aggregate() instanceof AggregateDefinition aggregate) {
@@ -44,7 +44,7 @@ final class UserAggregateRows {
 
   /** The name of a built-in function that an aggregate calls, or null. */
   static @Nullable String builtInName(CatalogObjects objects, long oid) {
-    return objects.functions().values().stream()
+    return objects.catalog().functions().stream()
         .flatMap(function -> Stream.ofNullable(function.traits().aggregate()))
         .flatMap(aggregate -> aggregate.steps().stream())
         .filter(step -> step.builtIn() != null && oid(step) == oid)

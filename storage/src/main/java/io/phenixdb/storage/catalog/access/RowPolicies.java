@@ -133,4 +133,9 @@ public final class RowPolicies {
   public RowPolicies without(long tableId) {
     return new RowPolicies(tables.without(tableId), policies.without(tableId), observer);
   }
+
+  /** The tables whose policies differ from those of another version. */
+  public List<PersistentMap.Change<Long, List<RowPolicy>>> changesSince(RowPolicies earlier) {
+    return read(all -> all.policies).changesSince(earlier.policies);
+  }
 }

@@ -303,7 +303,7 @@ public final class DatabaseState {
       }
     }
     if (following && catalog != before) {
-      followers.reconcile(catalog, effects.commitTimestamp());
+      followers.reconcile(before, catalog, effects.commitTimestamp());
       keepForOtherNodes(effects.commitTimestamp(), catalog);
     }
     published = new Published(effects.commitTimestamp(), catalog);
@@ -357,7 +357,7 @@ public final class DatabaseState {
   private void reconcile(
       CatalogVersion before, CatalogVersion after, long timestamp, PreparedIndexes ready) {
     long maxId = after.maxObjectId();
-    for (long id : after.tablesChangedSince(before)) {
+    for (long id : after.since(before).tables()) {
       if (after.table(id) instanceof TableDefinition table) {
         if (after.table(table.name()) != null) {
           maxId = Math.max(maxId, table.maxPartId());
@@ -377,7 +377,7 @@ public final class DatabaseState {
     }
     long known = nextObjectId;
     nextObjectId = Math.max(known, maxId + 1);
-    for (long id : after.sequencesChangedSince(before)) {
+    for (long id : after.since(before).sequences()) {
       if (after.sequence(id) instanceof SequenceDefinition sequence) {
         SequenceState changed = new SequenceState(sequence, this::logCeiling);
         if (sequences.get(id) instanceof SequenceState existing) {

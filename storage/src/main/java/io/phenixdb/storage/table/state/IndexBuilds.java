@@ -102,7 +102,7 @@ public final class IndexBuilds implements AutoCloseable {
     Map<Long, List<StoredIndex>> all = new HashMap<>();
     Map<Long, List<StoredIndex>> missing = new HashMap<>();
     lazy.clear();
-    for (long id : after.tablesChangedSince(before)) {
+    for (long id : after.since(before).tables()) {
       if (state.table(id) instanceof TableStore store
           && after.table(id) instanceof TableDefinition table) {
         List<StoredIndex> planned =
@@ -128,8 +128,7 @@ public final class IndexBuilds implements AutoCloseable {
   }
 
   private void planDerived(CatalogVersion before, CatalogVersion after) {
-    Map<Long, IndexFollowers.Plan> plans = state.followers().plans(after);
-    plans.keySet().removeAll(state.followers().plans(before).keySet());
+    Map<Long, IndexFollowers.Plan> plans = state.followers().addedPlans(before, after);
     plans.values().removeIf(this::isBuiltByCommit);
     for (long id : List.copyOf(derived.keySet())) {
       if (!plans.containsKey(id)) {

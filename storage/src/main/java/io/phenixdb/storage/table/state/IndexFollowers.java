@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.VersionDifference;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -99,19 +100,25 @@ public final class IndexFollowers {
   }
 
   /** Closes the indexes that a catalog no longer has, and builds those that it has in addition. */
-  void reconcile(CatalogVersion catalog, long timestamp) {
-    reconcile(catalog, timestamp, SavedIndexes.NONE);
+  void reconcile(CatalogVersion before, CatalogVersion after, long timestamp) {
+    addedPlans(after, before).keySet().forEach(this::drop);
+    buildMissing(addedPlans(before, after), timestamp, SavedIndexes.NONE);
   }
 
-  /** As above, with indexes restored from what was saved. */
+  /** As above for a whole catalog, with indexes restored from what was saved. */
   void reconcile(CatalogVersion catalog, long timestamp, SavedIndexes saved) {
-    Map<Long, Plan> wanted = plans(catalog);
-    for (Long id : List.copyOf(indexes.keySet())) {
-      if (!wanted.containsKey(id)) {
-        DerivedIndex dropped = Objects.requireNonNull(indexes.remove(id));
-        snapshots.whenUnpinned(() -> close(dropped));
-      }
+    Map<Long, Plan> wanted = addedPlans(CatalogVersion.empty(), catalog);
+    indexes.keySet().stream().filter(id -> !wanted.containsKey(id)).toList().forEach(this::drop);
+    buildMissing(wanted, timestamp, saved);
+  }
+
+  private void drop(long id) {
+    if (indexes.remove(id) instanceof DerivedIndex dropped) {
+      snapshots.whenUnpinned(() -> close(dropped));
     }
+  }
+
+  private void buildMissing(Map<Long, Plan> wanted, long timestamp, SavedIndexes saved) {
     wanted.forEach((id, plan) -> {
       if (!indexes.containsKey(id)) {
         indexes.put(id, restoreOrBuild(plan, timestamp, saved.open(id)));
@@ -143,12 +150,13 @@ public final class IndexFollowers {
    */
   record Plan(String name, Supplier<DerivedIndex> create, List<TableDefinition> tables) {}
 
-  /** How each index of a catalog is made, by its id. */
-  Map<Long, Plan> plans(CatalogVersion catalog) {
+  /** How each index is made that a catalog has and another one lacks, by its id. */
+  Map<Long, Plan> addedPlans(CatalogVersion other, CatalogVersion catalog) {
+    VersionDifference difference = catalog.since(other);
     Map<Long, Plan> plans = new LinkedHashMap<>();
-    catalog.vectorIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
-    catalog.textIndexes().values().forEach(index -> plans.put(index.id(), plan(index, catalog)));
-    catalog.graphs().values().forEach(graph -> plans.put(graph.id(), plan(graph, catalog)));
+    difference.newVectorIndexes().forEach(index -> plans.put(index.id(), plan(index, catalog)));
+    difference.newTextIndexes().forEach(index -> plans.put(index.id(), plan(index, catalog)));
+    difference.newGraphs().forEach(graph -> plans.put(graph.id(), plan(graph, catalog)));
     return plans;
   }
 
@@ -438,9 +446,7 @@ public final class IndexFollowers {
 
   /** The tables of the indexes that only the later of two catalogs has. */
   public Set<Long> newlyIndexedTables(CatalogVersion before, CatalogVersion after) {
-    Map<Long, Plan> added = plans(after);
-    added.keySet().removeAll(plans(before).keySet());
-    return added.values().stream()
+    return addedPlans(before, after).values().stream()
         .flatMap(plan -> plan.tables().stream())
         .map(TableDefinition::id)
         .collect(Collectors.toSet());

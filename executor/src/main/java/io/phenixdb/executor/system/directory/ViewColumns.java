@@ -1,4 +1,4 @@
-package io.phenixdb.executor.system;
+package io.phenixdb.executor.system.directory;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;

@@ -1,0 +1,47 @@
+package io.phenixdb.executor.system.postgres;
+
+import io.phenixdb.executor.system.directory.ObjectDirectory;
+import io.phenixdb.storage.catalog.CatalogVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What has been computed for one version of the catalog. It fills on demand. Thread-safe. */
+final class CatalogCache {
+  private static final int MAX_PARTIAL_TABLES = 256;
+
+  final ObjectDirectory directory;
+  final Principals principals;
+
+  /** By OID. */
+  final Map<Long, Relation> relations = new ConcurrentHashMap<>();
+
+  /** By the id of their table. */
+  final Map<Long, List<TableIndex>> indexes = new ConcurrentHashMap<>();
+
+  /** By the id of their table or domain. */
+  final Map<Long, List<TableConstraint>> constraints = new ConcurrentHashMap<>();
+
+  private final Map<Key, IndexedRows> wholeTables = new ConcurrentHashMap<>();
+  private final Map<Key, IndexedRows> partialTables = new ConcurrentHashMap<>();
+
+  private record Key(String table, SchemaNames schemas, Coverage coverage) {}
+
+  /** The cache of a version, which shares its directory and its roles with that of another one. */
+  CatalogCache(CatalogVersion catalog, @Nullable CatalogCache other) {
+    this.directory = (other == null ? ObjectDirectory.empty() : other.directory).at(catalog);
+    this.principals = new Principals(catalog.access(), other == null ? null : other.principals);
+  }
+
+  /** Rows of a table for the sessions that name objects alike. */
+  IndexedRows rows(
+      String table, SchemaNames schemas, Coverage coverage, Supplier<IndexedRows> producer) {
+    if (partialTables.size() > MAX_PARTIAL_TABLES) {
+      partialTables.clear();
+    }
+    return (coverage instanceof Coverage.Some ? partialTables : wholeTables)
+        .computeIfAbsent(new Key(table, schemas, coverage), _ -> producer.get());
+  }
+}
