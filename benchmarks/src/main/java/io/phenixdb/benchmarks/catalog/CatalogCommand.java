@@ -44,7 +44,7 @@ public final class CatalogCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     List<CatalogTask> tasks =
-        Stream.of(CatalogTask.DEFINITIONS, CatalogTask.REFLECTIONS, CatalogTask.GROWING)
+        Stream.of(CatalogTask.DEFINITIONS, CatalogTask.REFLECTIONS, CatalogTask.AFTER_CHANGES)
             .flatMap(List::stream)
             .toList();
     for (CatalogShape shape : shapes) {

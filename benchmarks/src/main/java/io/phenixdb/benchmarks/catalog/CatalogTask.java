@@ -81,8 +81,8 @@ WHERE n.nspname LIKE 'public' AND c.relname LIKE 'sales_order'
               "SELECT * FROM information_schema.columns WHERE table_schema = 'public' AND table_name = 'sales_order'"),
           DESCRIBE);
 
-  /** The tasks whose cost grows with the catalog. */
-  static final List<CatalogTask> GROWING =
+  /** A change of the partitioned table, and reflection in a new version of the catalog. */
+  static final List<CatalogTask> AFTER_CHANGES =
       List.of(
           sql(
               "partition",
@@ -95,7 +95,7 @@ WHERE n.nspname LIKE 'public' AND c.relname LIKE 'sales_order'
                 DESCRIBE.action.run(connection);
               }));
 
-  private static CatalogTask sql(String name, String... statements) {
+  static CatalogTask sql(String name, String... statements) {
     return new CatalogTask(
         name,
         connection -> {

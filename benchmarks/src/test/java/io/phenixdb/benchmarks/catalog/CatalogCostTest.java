@@ -14,10 +14,76 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work is counted in allocated bytes, which do not depend on the load of the machine. */
 @Tag("long")
 class CatalogCostTest {
+  /**
+   * After DDL, the ways in which psql, pgjdbc and object-relational mappers pass keys between
+   * system tables.
+   */
+  private static final CatalogTask CLIENTS =
+      CatalogTask.sql(
+          "joins of clients",
+          "COMMENT ON TABLE customer IS 'changed'",
+          """
+          SELECT conname FROM pg_constraint WHERE contype = 'f' AND confrelid IN
+            (SELECT pg_partition_ancestors('customer'::regclass) UNION ALL VALUES ('customer'::regclass))
+          """,
+          """
+          SELECT (SELECT typcollation FROM pg_type t WHERE t.oid = atttypid), col_description(c.oid, attnum),
+            (SELECT seqstart FROM pg_sequence WHERE seqrelid = pg_get_serial_sequence(attrelid::regclass::text, attname)::regclass)
+          FROM pg_class c LEFT JOIN pg_attribute ON attrelid = c.oid WHERE relname IN ('customer', 'sales_order')
+          """,
+          """
+          SELECT attname FROM pg_class c JOIN (SELECT indrelid, unnest(indkey) AS n FROM pg_index) i ON indrelid = c.oid
+          JOIN pg_attribute ON attrelid = c.oid AND attnum = n WHERE relname = ANY (ARRAY['customer'])
+          """,
+          "SELECT objid FROM pg_depend WHERE refobjid = 'sales_order'::regclass",
+          """
+          SELECT u.table_name FROM information_schema.table_constraints c
+          JOIN information_schema.key_column_usage k USING (constraint_schema, constraint_name)
+          JOIN information_schema.constraint_column_usage u USING (constraint_schema, constraint_name)
+          WHERE c.table_name = 'sales_order'
+          """);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE t (k TEXT) PARTITION BY LIST (k); CREATE TABLE p# PARTITION OF t FOR VALUES IN ('tenant #')",
+        "CREATE TABLE t (k DATE) PARTITION BY RANGE (k); CREATE TABLE p# PARTITION OF t FOR VALUES FROM (DATE '2020-01-01' + 2 * #) TO (DATE '2020-01-02' + 2 * #)",
+        "CREATE TABLE t (k INT) PARTITION BY RANGE (k); CREATE TABLE rest PARTITION OF t DEFAULT; CREATE TABLE p# PARTITION OF t FOR VALUES FROM (#) TO (# + 1)"
+      })
+  void onePartitionCostsTheSameBesideMany(String script) throws SQLException {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<String> statements = List.of(script.split("; "));
+    try (Connection small = partitioned(statements, 5);
+        Connection large = partitioned(statements, Integer.getInteger("phenix.partitions", 300))) {
+      CatalogTask.Costs bytes =
+          CatalogTask.sql(
+                  "partition",
+                  "DROP TABLE p2",
+                  statements.getLast().replace("#", "2"),
+                  "SELECT attname FROM pg_attribute WHERE attrelid = 'p2'::regclass")
+              .measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);
+      assertTrue(bytes.ratio() < 1.3, bytes.toString());
+    }
+  }
+
+  private static Connection partitioned(List<String> statements, int partitions)
+      throws SQLException {
+    Connection connection = CatalogShape.TABLES.open(0);
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        for (int i = 0; i < (sql.contains("#") ? partitions : 1); i++) {
+          statement.execute(sql.replace("#", Integer.toString(i)));
+        }
+      }
+    }
+    return connection;
+  }
+
   @ParameterizedTest
   @EnumSource(CatalogShape.class)
   void workOnOneTableDoesNotGrowWithTheCatalog(CatalogShape shape) throws SQLException {
@@ -25,7 +91,12 @@ class CatalogCostTest {
     List<String> growing = new ArrayList<>();
     try (Connection small = shape.open(5);
         Connection large = shape.open(300)) {
-      for (List<CatalogTask> tasks : List.of(CatalogTask.DEFINITIONS, CatalogTask.REFLECTIONS)) {
+      for (List<CatalogTask> tasks :
+          List.of(
+              CatalogTask.DEFINITIONS,
+              CatalogTask.REFLECTIONS,
+              CatalogTask.AFTER_CHANGES,
+              List.of(CLIENTS))) {
         for (CatalogTask task : tasks) {
           CatalogTask.Costs bytes =
               task.measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);

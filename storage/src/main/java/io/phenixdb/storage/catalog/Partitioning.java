@@ -1,8 +1,14 @@
 package io.phenixdb.storage.catalog;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.runtime.collection.ListEdit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -31,7 +37,7 @@ public record Partitioning(
 
   public Partitioning {
     columnIds = List.copyOf(columnIds);
-    partitions = List.copyOf(partitions);
+    partitions = PartitionList.of(partitions);
     expressions = List.copyOf(expressions);
   }
 
@@ -104,6 +110,65 @@ public record Partitioning(
     return !byList && !byHash;
   }
 
+  private PartitionList list() {
+    return PartitionList.of(partitions);
+  }
+
+  /** The default partition, and those with partitions or checks of their own. */
+  public List<Partition> special() {
+    return list().special();
+  }
+
+  /** Whether this level has a default partition. */
+  public boolean hasDefault() {
+    return special().stream().anyMatch(Partition::isDefault);
+  }
+
+  /** How the partitions of two versions of a level differ. */
+  public static ListEdit<Partition> edit(
+      @Nullable Partitioning before, @Nullable Partitioning after) {
+    PartitionList none = PartitionList.of(List.of());
+    return (after == null ? none : after.list()).editSince(before == null ? none : before.list());
+  }
+
+  /** The bounds, with one for all lists, and one for ranges that follow each other. */
+  public List<Partition> joinedBounds() {
+    return byHash ? partitions : joined(byList ? partitions : list().runs());
+  }
+
+  /** Lists or ranges of which a new bound overlaps one if it overlaps any partition. */
+  public List<Partition> boundsNear(Partition added) {
+    List<Partition> near = list().bounds().neighbours(added);
+    return near == null ? joinedBounds() : joined(near);
+  }
+
+  private List<Partition> joined(List<Partition> bounds) {
+    if (byList) {
+      List<String> values = bounds.stream().flatMap(each -> each.values().stream()).toList();
+      return values.isEmpty() ? List.of() : List.of(new Partition(0, values, List.of()));
+    }
+    Map<List<String>, List<String>> ends = new HashMap<>();
+    bounds.forEach(range -> ends.put(range.values(), range.to()));
+    Set<List<String>> followers = new HashSet<>(ends.values());
+    List<Partition> joined = new ArrayList<>();
+    for (Partition range : bounds) {
+      if (!followers.contains(range.values())) {
+        List<String> to = range.to();
+        while (ends.get(to) instanceof List<String> next) {
+          to = next;
+        }
+        joined.add(new Partition(0, range.values(), to));
+      }
+    }
+    return joined;
+  }
+
+  /** It does not visit the partitions. */
+  @Override
+  public int hashCode() {
+    return Objects.hash(columnIds, partitions.size());
+  }
+
   /** The partitions at any depth, each before its own. */
   public Stream<Partition> all() {
     return partitions.stream()
@@ -118,15 +183,18 @@ public record Partitioning(
   /** This and the partitionings of all partitions. */
   public Stream<Partitioning> levels() {
     return Stream.concat(
-        Stream.of(this), all().flatMap(each -> Stream.ofNullable(each.partitioning())));
+        Stream.of(this),
+        special().stream()
+            .flatMap(each -> Stream.ofNullable(each.partitioning()))
+            .flatMap(Partitioning::levels));
   }
 
   /** The partitions from the top down to that of a view; empty if it is none of them. */
   public List<Partition> path(long viewId) {
-    for (Partition each : partitions) {
-      if (each.viewId() == viewId) {
-        return List.of(each);
-      }
+    if (list().ofView(viewId) instanceof Partition own) {
+      return List.of(own);
+    }
+    for (Partition each : special()) {
       List<Partition> below =
           each.partitioning() == null ? List.of() : each.partitioning().path(viewId);
       if (!below.isEmpty()) {
@@ -144,7 +212,8 @@ public record Partitioning(
 
   /** The same with other partitions. */
   public Partitioning with(List<Partition> others) {
-    return new Partitioning(columnIds, byList, widthSql, others, byHash, expressions);
+    return new Partitioning(
+        columnIds, byList, widthSql, list().changedTo(others), byHash, expressions);
   }
 
   /** The same with another key. */
@@ -171,9 +240,32 @@ public record Partitioning(
 
   /** The same without the partitions of some views. */
   public Partitioning without(Set<Long> viewIds) {
-    return mapLevels(level ->
-        level.with(
-            level.partitions.stream().filter(each -> !viewIds.contains(each.viewId())).toList()));
+    Partitioning rest = this;
+    for (long viewId : viewIds) {
+      rest = rest.replace(viewId, null);
+    }
+    return rest;
+  }
+
+  /** The same with the partition of a view replaced, at any depth; null removes it. */
+  public Partitioning replace(long viewId, @Nullable Partition other) {
+    List<Partition> path = path(viewId);
+    if (path.isEmpty()) {
+      return this;
+    }
+    Partition top = path.getFirst();
+    return with(
+        list()
+            .with(
+                top.viewId(),
+                path.size() == 1
+                    ? other
+                    : top.with(requireNonNull(top.partitioning()).replace(viewId, other))));
+  }
+
+  /** The same with one more partition. */
+  public Partitioning plus(Partition partition) {
+    return with(list().with(partition.viewId(), partition));
   }
 
   /** The same for another table, or another state of one; columns are matched by their names. */
@@ -202,5 +294,17 @@ public record Partitioning(
         && expressions.isEmpty()
         && partitions.stream()
             .allMatch(each -> each.equals(new Partition(each.viewId(), each.values(), each.to())));
+  }
+
+  /** The views of some partitions and of all below them. */
+  public static List<Long> viewIds(List<Partition> partitions) {
+    List<Long> ids = new ArrayList<>();
+    for (Partition each : partitions) {
+      ids.add(each.viewId());
+      if (each.partitioning() != null) {
+        ids.addAll(viewIds(each.partitioning().partitions()));
+      }
+    }
+    return ids;
   }
 }

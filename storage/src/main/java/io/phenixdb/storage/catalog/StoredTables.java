@@ -2,7 +2,6 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.runtime.collection.ListEdit;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,14 +23,17 @@ record StoredTables(
   StoredTables withTable(
       long id, @Nullable TableDefinition before, @Nullable TableDefinition after) {
     PersistentMap<Long, Long> owners = ofPartitions;
-    ListEdit<Partitioning.Partition> edit = ListEdit.between(partitions(before), partitions(after));
-    for (long viewId : viewIds(edit.removed())) {
+    ListEdit<Partitioning.Partition> edit =
+        Partitioning.edit(
+            before == null ? null : before.partitioning(),
+            after == null ? null : after.partitioning());
+    for (long viewId : Partitioning.viewIds(edit.removed())) {
       // ATTACH may have given the partition to another table already.
       if (Objects.equals(owners.get(viewId), id)) {
         owners = owners.without(viewId);
       }
     }
-    for (long viewId : viewIds(edit.added())) {
+    for (long viewId : Partitioning.viewIds(edit.added())) {
       owners = owners.with(viewId, id);
     }
     return new StoredTables(replace(parts(before), parts(after)), owners);
@@ -70,22 +72,5 @@ record StoredTables(
             .filter(PropertyGraphDefinition.EdgeTable::isLearned)
             .map(edges -> LearnedTable.of(graph, edges))
             .toList();
-  }
-
-  private static List<Partitioning.Partition> partitions(@Nullable TableDefinition table) {
-    return table == null || table.partitioning() == null
-        ? List.of()
-        : table.partitioning().partitions();
-  }
-
-  private static List<Long> viewIds(List<Partitioning.Partition> partitions) {
-    List<Long> ids = new ArrayList<>();
-    for (Partitioning.Partition each : partitions) {
-      ids.add(each.viewId());
-      if (each.partitioning() != null) {
-        ids.addAll(viewIds(each.partitioning().partitions()));
-      }
-    }
-    return ids;
   }
 }

@@ -251,7 +251,7 @@ public record StoredTexts(Function<StoredText, String> replacement) {
                         .allMatch(part -> part.definedId() == 0));
     Predicate<Partitioning.Partition> hasNoTexts =
         each -> builtIn && each.checks().isEmpty() && each.partitioning() == null;
-    if (builtIn && level.partitions().stream().allMatch(hasNoTexts)) {
+    if (builtIn && level.special().stream().allMatch(hasNoTexts)) {
       return level;
     }
     return level

@@ -23,7 +23,6 @@ import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
 import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -183,15 +182,10 @@ final class ChangeFootprint {
 
   /** Whether the statement around a change has moved, removed or dated the rows of its snapshot. */
   private static boolean regroupsRows(TableDefinition old, TableDefinition table) {
-    return !partitionIds(old).equals(partitionIds(table))
+    var edit = Partitioning.edit(old.partitioning(), table.partitioning());
+    return !Partitioning.viewIds(edit.removed()).equals(Partitioning.viewIds(edit.added()))
         || !Objects.equals(old.versioning(), table.versioning())
         || !Objects.equals(old.continuous(), table.continuous());
-  }
-
-  private static List<Long> partitionIds(TableDefinition table) {
-    return table.partitioning() == null
-        ? List.of()
-        : table.partitioning().all().map(Partitioning.Partition::viewId).toList();
   }
 
   /** With shards, an open writer of a parent would not know where to look for the new children. */

@@ -2,7 +2,6 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.runtime.collection.ListEdit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,7 @@ final class WriteRules {
         || (before != null
             && after != null
             && before.widthSql() == null
-            && before.partitions().stream().noneMatch(Partitioning.Partition::isDefault)
-            && ListEdit.between(before.partitions(), after.partitions()).removed().isEmpty());
+            && !before.hasDefault()
+            && Partitioning.edit(before, after).removed().isEmpty());
   }
 }

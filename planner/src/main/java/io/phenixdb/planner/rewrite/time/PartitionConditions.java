@@ -12,13 +12,9 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
@@ -60,11 +56,10 @@ public final class PartitionConditions {
   /** What each row must satisfy to have a partition on every level; null when all rows do. */
   public @Nullable String ofTable() {
     List<String> all = new ArrayList<>();
-    if (partitioning.widthSql() == null
-        && partitioning.partitions().stream().noneMatch(Partition::isDefault)) {
+    if (partitioning.widthSql() == null && !partitioning.hasDefault()) {
       all.add("(" + inAny() + ")");
     }
-    for (Partition partition : partitioning.partitions()) {
+    for (Partition partition : partitioning.special()) {
       String below = partition.partitioning() == null ? null : below(partition).ofTable();
       if (below != null) {
         all.add("((" + of(partition) + ") IS NOT TRUE OR " + below + ")");
@@ -196,9 +191,7 @@ public final class PartitionConditions {
   /** Whether a new bound has a key that one of the table's partitions has. */
   public String overlaps(Partition partition) {
     if (partition.values().isEmpty()) {
-      return partitioning.partitions().stream().anyMatch(each -> each.values().isEmpty())
-          ? "TRUE"
-          : "FALSE";
+      return partitioning.hasDefault() ? "TRUE" : "FALSE";
     }
     if (partitioning.byHash()) {
       return partitioning.partitions().stream().anyMatch(other -> sharesRemainder(partition, other))
@@ -206,7 +199,7 @@ public final class PartitionConditions {
           : "FALSE";
     }
     return any(
-        joined().stream()
+        partitioning.boundsNear(partition).stream()
             .map(other ->
                 partitioning.byList()
                     ? any(partition.values().stream().map(value -> among(value, other.values())))
@@ -225,34 +218,7 @@ public final class PartitionConditions {
   }
 
   private String inAny() {
-    return any(joined().stream().map(this::of));
-  }
-
-  /** The bounds, with one for all lists, and one for ranges that follow each other. */
-  private List<Partition> joined() {
-    List<Partition> bounded =
-        partitioning.partitions().stream().filter(each -> !each.values().isEmpty()).toList();
-    if (partitioning.byHash()) {
-      return bounded;
-    }
-    if (partitioning.byList()) {
-      List<String> values = bounded.stream().flatMap(each -> each.values().stream()).toList();
-      return values.isEmpty() ? List.of() : List.of(new Partition(0, values, List.of()));
-    }
-    Map<List<String>, List<String>> ends = new HashMap<>();
-    bounded.forEach(range -> ends.put(range.values(), range.to()));
-    Set<List<String>> followers = new HashSet<>(ends.values());
-    List<Partition> joined = new ArrayList<>();
-    for (Partition range : bounded) {
-      if (!followers.contains(range.values())) {
-        List<String> to = range.to();
-        while (ends.get(to) instanceof List<String> next) {
-          to = next;
-        }
-        joined.add(new Partition(0, range.values(), to));
-      }
-    }
-    return joined;
+    return any(partitioning.joinedBounds().stream().map(this::of));
   }
 
   private static String among(String value, List<String> list) {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.log.effects;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.codec.ByteReader;
@@ -28,9 +29,10 @@ record PartitionDelta(TableDefinition table, int start, int removed) {
     if (before == null || !(change instanceof CatalogChange.AlterTable alter)) {
       return null;
     }
-    List<Partition> old = partitions(before.table(alter.table().id()));
-    ListEdit<Partition> edit = ListEdit.between(old, partitions(alter.table()));
-    return old.size() - edit.removed().size() < MIN_KEPT_PARTITIONS
+    TableDefinition old = before.table(alter.table().id());
+    ListEdit<Partition> edit =
+        Partitioning.edit(old == null ? null : old.partitioning(), alter.table().partitioning());
+    return partitions(old).size() - edit.removed().size() < MIN_KEPT_PARTITIONS
         ? null
         : new PartitionDelta(
             alter.table().withPartitions(edit.added()), edit.start(), edit.removed().size());
@@ -43,7 +45,11 @@ record PartitionDelta(TableDefinition table, int start, int removed) {
     }
     all.subList(start, start + removed).clear();
     all.addAll(start, partitions(table));
-    return new CatalogChange.AlterTable(table.withPartitions(all));
+    // The new list shares its structure with the old one.
+    Partitioning old =
+        before.table(table.id()) instanceof TableDefinition known ? known.partitioning() : null;
+    return new CatalogChange.AlterTable(
+        table.withPartitions(old == null ? all : old.with(all).partitions()));
   }
 
   private static List<Partition> partitions(@Nullable TableDefinition table) {

@@ -149,7 +149,7 @@ public final class PartitionPlanner {
 
   /** A query for the rows that a new partition would take from the default one, if there is one. */
   private List<SelectBuilder> inDefault(SqlNode condition) {
-    return level.partitions().stream().anyMatch(Partition::isDefault)
+    return level.hasDefault()
         ? List.of(rows(table.name(), condition))
         : List.of();
   }
@@ -160,7 +160,7 @@ public final class PartitionPlanner {
 
   private TableDefinition with(Partition partition) {
     return parent.with(
-        level.with(Stream.concat(level.partitions().stream(), Stream.of(partition)).toList()));
+        level.plus(partition));
   }
 
   private CatalogChange view(Partition partition, QualifiedName name) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -115,9 +116,13 @@ public final class Partitions {
     List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
     for (Partition partition :
         partitioning(table)
-            .all()
+            .levels()
+            .flatMap(level -> level.special().stream())
             .filter(Partition::isDefault)
-            .flatMap(each -> partitioning(table).with(List.of(each)).all())
+            .flatMap(each ->
+                Stream.concat(
+                    Stream.of(each),
+                    Stream.ofNullable(each.partitioning()).flatMap(Partitioning::all)))
             .distinct()
             .toList()) {
       if (catalog.view(partition.viewId()) instanceof ViewDefinition view) {

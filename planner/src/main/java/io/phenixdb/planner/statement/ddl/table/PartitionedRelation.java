@@ -95,9 +95,7 @@ public record PartitionedRelation(TableDefinition table, @Nullable ViewDefinitio
   /** The table with another state of one of its partitions. */
   public TableDefinition with(Partition changed) {
     return withAll(
-        table,
-        Objects.requireNonNull(table.partitioning())
-            .map(each -> each.viewId() == changed.viewId() ? changed : each));
+        table, Objects.requireNonNull(table.partitioning()).replace(changed.viewId(), changed));
   }
 
   /** A table with another tree of partitions. */
