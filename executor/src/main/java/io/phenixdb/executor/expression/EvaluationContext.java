@@ -1,7 +1,7 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.codec.DatetimeInput;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.TextReader;
@@ -37,7 +37,7 @@ public interface EvaluationContext {
    * The styles of a session on the PostgreSQL port, whose casts to text give PostgreSQL's texts;
    * null for any other session. Any thread may ask.
    */
-  default @Nullable DatetimeOutput postgresOutput() {
+  default @Nullable TextOutput postgresOutput() {
     return null;
   }
 

@@ -13,8 +13,8 @@ import io.phenixdb.executor.operator.spill.SpillFile;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.DatetimeInput;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.executor.value.codec.IntervalStyle;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -404,19 +404,20 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public @Nullable DatetimeOutput postgresOutput() {
+  public @Nullable TextOutput postgresOutput() {
     return dialect().isPostgres() ? datetimeOutput() : null;
   }
 
   /** How results are written in PostgreSQL's forms. Only its clients choose the styles. */
-  public DatetimeOutput datetimeOutput() {
+  public TextOutput datetimeOutput() {
     return dialect().isPostgres()
-        ? new DatetimeOutput(
+        ? new TextOutput(
+            Dialect.POSTGRESQL,
             zone(),
             DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
             IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)),
             setting(SettingDefinition.BYTEA_OUTPUT).equals(SettingDefinition.ESCAPE))
-        : DatetimeOutput.in(zone());
+        : TextOutput.postgres(zone());
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
@@ -109,7 +109,7 @@ final class GraphRows {
     Batch key = reader.vertexKeys(vertexTable, new int[] {vertex}, 1);
     String columns =
         IntStream.range(0, key.width())
-            .mapToObj(i -> CastText.text(key.column(i), 0, zone))
+            .mapToObj(i -> ValueText.standard(key.column(i), 0, zone))
             .collect(Collectors.joining(","));
     return key.width() == 1 ? columns : "(" + columns + ")";
   }

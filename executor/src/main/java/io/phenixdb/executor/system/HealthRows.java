@@ -4,7 +4,7 @@ import io.phenixdb.executor.monitor.health.AccessClusters;
 import io.phenixdb.executor.monitor.health.TableHealth;
 import io.phenixdb.executor.monitor.health.VectorColumns;
 import io.phenixdb.executor.monitor.health.VectorHealth;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -120,7 +120,7 @@ record HealthRows(StorageEngine engine) {
     Batch row = table.peek(new long[] {rowId}, 1, columns, new ScanStatistics());
     String text =
         IntStream.range(0, columns.length)
-            .mapToObj(i -> CastText.text(row.column(i), 0, zone))
+            .mapToObj(i -> ValueText.standard(row.column(i), 0, zone))
             .collect(Collectors.joining(","));
     return columns.length == 1 ? text : "(" + text + ")";
   }

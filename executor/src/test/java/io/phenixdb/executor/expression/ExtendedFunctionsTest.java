@@ -3,8 +3,8 @@ package io.phenixdb.executor.expression;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.value.codec.CastText;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.ExtendedFunction;
 import io.phenixdb.planner.catalog.builtin.Parameters;
@@ -71,8 +71,7 @@ class ExtendedFunctionsTest {
               : call(name, arguments);
       ColumnVector value =
           ExpressionTester.compile(call).evaluate(Evaluator.ONE_ROW, ExpressionTester.context());
-      return Objects.requireNonNullElse(
-          PostgresValues.text(value, 0, DatetimeOutput.in(ZONE)), "NULL");
+      return Objects.requireNonNullElse(ValueText.of(value, 0, TextOutput.postgres(ZONE)), "NULL");
     } catch (DatabaseException e) {
       return "error " + e.state().code();
     }

@@ -6,8 +6,8 @@ import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
@@ -61,9 +61,9 @@ record Value(DataType type, @Nullable Object boxed) {
 
   /** The text that PostgreSQL shows, or null. */
   @Nullable String shown(ExecutionContext context) {
-    DatetimeOutput output = context.datetimeOutput();
-    return boxed != null && PostgresValues.isOwn(type, output)
-        ? PostgresValues.text(BoxedValues.repeat(type, boxed, 1), 0, output)
+    TextOutput output = context.datetimeOutput();
+    return boxed != null && ValueText.differsFromStandard(type, output)
+        ? ValueText.of(BoxedValues.repeat(type, boxed, 1), 0, output)
         : text(context);
   }
 

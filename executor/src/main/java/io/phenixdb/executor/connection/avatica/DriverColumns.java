@@ -1,9 +1,9 @@
 package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.IntervalCodec;
 import io.phenixdb.executor.value.codec.StandardTypes;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.jdbc.value.IntervalForm;
 import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.storage.column.batch.ArrayColumn;
@@ -66,7 +66,7 @@ final class DriverColumns {
     boolean interval = kind(column.type()) == ValueKind.INTERVAL;
     ColumnBuilder out = new ColumnBuilder(DataType.VARBINARY, column.size());
     for (int row = 0; row < column.size(); row++) {
-      String text = CastText.text(column, row, zone);
+      String text = ValueText.standard(column, row, zone);
       if (text == null) {
         out.appendNull();
       } else if (interval) {

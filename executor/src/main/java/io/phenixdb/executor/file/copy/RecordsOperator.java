@@ -3,8 +3,8 @@ package io.phenixdb.executor.file.copy;
 import io.phenixdb.executor.file.RecordText;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -33,7 +33,7 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
   /** Rows whose values are texts already where PostgreSQL's clients expect other ones than ours. */
   private static final class PostgresTexts implements BatchCursor {
     private final BatchCursor rows;
-    private final DatetimeOutput datetimes;
+    private final TextOutput datetimes;
 
     PostgresTexts(Operator input, ExecutionContext context) {
       this.rows = input.open(context);
@@ -50,17 +50,17 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
       for (int i = 0; i < batch.width(); i++) {
         ColumnVector column = batch.column(i);
         columns.add(
-            PostgresValues.isOwn(column.type(), datetimes)
+            ValueText.differsFromStandard(column.type(), datetimes)
                 ? texts(column, batch.size(), datetimes)
                 : column);
       }
       return Batch.of(batch.size(), columns);
     }
 
-    private static ColumnVector texts(ColumnVector column, int size, DatetimeOutput datetimes) {
+    private static ColumnVector texts(ColumnVector column, int size, TextOutput datetimes) {
       ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, size);
       for (int row = 0; row < size; row++) {
-        String text = PostgresValues.text(column, row, datetimes);
+        String text = ValueText.of(column, row, datetimes);
         if (text == null) {
           texts.appendNull();
         } else {

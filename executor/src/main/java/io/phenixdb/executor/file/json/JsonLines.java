@@ -2,7 +2,7 @@ package io.phenixdb.executor.file.json;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.phenixdb.executor.file.RecordText;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -55,7 +55,7 @@ final class JsonLines implements RecordText {
       out.append(']');
       return;
     }
-    String text = Objects.requireNonNull(CastText.exactText(column, row, zone));
+    String text = Objects.requireNonNull(ValueText.exact(column, row, zone));
     switch (column.type().kind()) {
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR -> out.append(text);
       case REAL, DOUBLE, EXTENDED -> {

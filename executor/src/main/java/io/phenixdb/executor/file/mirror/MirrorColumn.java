@@ -1,8 +1,8 @@
 package io.phenixdb.executor.file.mirror;
 
 import io.phenixdb.executor.file.iceberg.IcebergField;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.StandardTypes;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -93,7 +93,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
     }
     ColumnBuilder texts = new ColumnBuilder(field.type(), values.size());
     for (int row = 0; row < values.size(); row++) {
-      String text = CastText.text(values, row, ZoneOffset.UTC);
+      String text = ValueText.standard(values, row, ZoneOffset.UTC);
       if (text == null) {
         texts.appendNull();
       } else {

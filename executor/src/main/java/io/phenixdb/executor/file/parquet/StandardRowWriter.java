@@ -2,8 +2,8 @@ package io.phenixdb.executor.file.parquet;
 
 import io.phenixdb.executor.file.RowWriter;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.StandardTypes;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -54,7 +54,7 @@ final class StandardRowWriter implements RowWriter {
   private ColumnVector texts(ColumnVector column) {
     ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, column.size());
     for (int row = 0; row < column.size(); row++) {
-      String text = CastText.exactText(column, row, zone);
+      String text = ValueText.exact(column, row, zone);
       BoxedValues.append(texts, text == null ? null : text.getBytes(StandardCharsets.UTF_8));
     }
     return texts.build();

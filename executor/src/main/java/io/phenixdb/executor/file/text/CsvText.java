@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.file.RecordText;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -74,7 +74,7 @@ final class CsvText implements RecordText {
         out.append(dialect.delimiter());
       }
       ColumnVector column = batch.column(i);
-      String text = CastText.exactText(column, row, zone);
+      String text = ValueText.exact(column, row, zone);
       if (text == null) {
         out.append(dialect.nullTexts().getFirst());
       } else {

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.file.RecordText;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -53,7 +53,7 @@ final class TabText implements RecordText {
       if (i > 0) {
         out.append(delimiter);
       }
-      String text = CastText.exactText(batch.column(i), row, zone);
+      String text = ValueText.exact(batch.column(i), row, zone);
       out.append(text == null ? nullText : escaped(text));
     }
   }

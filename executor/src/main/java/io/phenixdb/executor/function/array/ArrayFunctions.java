@@ -2,7 +2,7 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -148,7 +148,7 @@ public final class ArrayFunctions {
       String separator = args.string(1, row);
       boolean first = true;
       for (int i = elements.start(); i < elements.end(); i++) {
-        String element = CastText.text(elements.column(), i, args.context().zone());
+        String element = ValueText.standard(elements.column(), i, args.context().zone());
         if (element == null && args.count() > 2 && !args.isNull(2, row)) {
           element = args.string(2, row);
         }

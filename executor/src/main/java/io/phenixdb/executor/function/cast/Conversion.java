@@ -5,9 +5,9 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DatetimeInput;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -169,10 +169,10 @@ interface Conversion {
         return own;
       }
     }
-    DatetimeOutput styles = column.type().extension() == null ? null : context.postgresOutput();
+    TextOutput styles = column.type().extension() == null ? null : context.postgresOutput();
     return Objects.requireNonNull(
         styles == null
-            ? CastText.text(column, row, context.zone())
-            : PostgresValues.text(column, row, styles));
+            ? ValueText.standard(column, row, context.zone())
+            : ValueText.of(column, row, styles));
   }
 }

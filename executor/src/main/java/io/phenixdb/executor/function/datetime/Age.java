@@ -2,8 +2,8 @@ package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Interval;
@@ -84,7 +84,7 @@ record Age(long months, long days, long micros, boolean negative) {
     if (micros != 0 || text.isEmpty()) {
       text.append(text.isEmpty() ? "" : " ")
           .append(micros == 0 || !negative ? "" : "-")
-          .append(CastText.text(DataType.TIME, micros, ZoneOffset.UTC));
+          .append(ValueText.standard(DataType.TIME, micros, ZoneOffset.UTC));
     }
     return text.toString();
   }

@@ -3,11 +3,10 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.codec.CastText;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.executor.value.codec.HstoreCodec;
 import io.phenixdb.executor.value.codec.JsonText;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -67,7 +66,7 @@ final class JsonBuilding {
     boolean nulls = args.longAt(2, row) != 0;
     StringBuilder text = new StringBuilder("{");
     for (int i = 0; i < count; i++) {
-      String name = CastText.text(names.elements(), firstName + i, args.context().zone());
+      String name = ValueText.standard(names.elements(), firstName + i, args.context().zone());
       if (name == null) {
         throw Errors.invalidArgument("the name of a JSON member is NULL");
       }
@@ -94,7 +93,8 @@ final class JsonBuilding {
                 + args.type(i)
                 + "; jsonb_object takes arrays of names and values");
       }
-      String name = CastText.text(args.column(i), args.position(i, row), args.context().zone());
+      String name =
+          ValueText.standard(args.column(i), args.position(i, row), args.context().zone());
       if (name == null) {
         throw Errors.invalidArgument("the name of a JSON member is NULL");
       }
@@ -147,7 +147,7 @@ final class JsonBuilding {
       }
       case REAL, DOUBLE -> {
         double value = ((DoubleColumn) column).get(row);
-        String text = Objects.requireNonNull(CastText.text(column, row, zone));
+        String text = Objects.requireNonNull(ValueText.standard(column, row, zone));
         if (Double.isFinite(value)) {
           out.append(text);
         } else {
@@ -155,11 +155,12 @@ final class JsonBuilding {
         }
       }
       case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL, JSON, VECTOR ->
-          out.append(CastText.text(column, row, zone));
+          out.append(ValueText.standard(column, row, zone));
       case EXTENDED -> extended(out, type, ((BytesColumn) column).get(row), zone);
       case TIMESTAMP, TIMESTAMP_TZ ->
-          JsonText.quote(out, timestamp(Objects.requireNonNull(CastText.text(column, row, zone))));
-      default -> JsonText.quote(out, Objects.requireNonNull(CastText.text(column, row, zone)));
+          JsonText.quote(
+              out, timestamp(Objects.requireNonNull(ValueText.standard(column, row, zone))));
+      default -> JsonText.quote(out, Objects.requireNonNull(ValueText.standard(column, row, zone)));
     }
   }
 
@@ -171,7 +172,7 @@ final class JsonBuilding {
     } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
       out.append(finite.toPlainString());
     } else {
-      JsonText.quote(out, PostgresValues.text(type, value, DatetimeOutput.in(zone)));
+      JsonText.quote(out, ValueText.of(type, value, TextOutput.postgres(zone)));
     }
   }
 

@@ -3,8 +3,8 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -80,6 +80,6 @@ final class JsonSubscripts {
 
   private static String key(Arguments args, int row) {
     return Objects.requireNonNull(
-        CastText.text(args.column(1), args.position(1, row), args.context().zone()));
+        ValueText.standard(args.column(1), args.position(1, row), args.context().zone()));
   }
 }

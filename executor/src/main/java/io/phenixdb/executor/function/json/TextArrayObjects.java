@@ -3,8 +3,8 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.codec.ArrayText;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.ArrayShapes;
 import io.phenixdb.storage.error.DatabaseException;
@@ -62,7 +62,7 @@ final class TextArrayObjects {
       Arguments args, int argument, int row, boolean pairs) {
     String text =
         Objects.requireNonNull(
-            CastText.text(
+            ValueText.standard(
                 args.column(argument), args.position(argument, row), args.context().zone()));
     List<@Nullable String> outer = ArrayText.split(text, Parameters.TEXTS);
     if (ArrayShapes.depthOfText(text) == 1) {

@@ -4,7 +4,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.BinaryText;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.parser.text.UnicodeEscapes;
 import io.phenixdb.planner.catalog.builtin.EncodingFunction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -85,7 +85,7 @@ public final class EncodingFunctions {
   }
 
   static @Nullable String text(Arguments args, int argument, int row) {
-    return CastText.text(
+    return ValueText.standard(
         args.column(argument), args.position(argument, row), args.context().zone());
   }
 

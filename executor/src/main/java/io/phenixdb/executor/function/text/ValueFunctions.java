@@ -5,8 +5,8 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.function.comparison.PartitionHash;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.column.type.DataType;
@@ -86,12 +86,11 @@ public final class ValueFunctions {
 
   private static RowFunction postgresText(Arguments args) {
     // The binder chose this form: a definition keeps it in a session of the other dialect.
-    DatetimeOutput styles =
+    TextOutput styles =
         Objects.requireNonNullElseGet(
-            args.context().postgresOutput(), () -> DatetimeOutput.in(args.context().zone()));
+            args.context().postgresOutput(), () -> TextOutput.postgres(args.context().zone()));
     return (row, out) ->
         out.appendString(
-            Objects.requireNonNull(
-                PostgresValues.text(args.column(0), args.position(0, row), styles)));
+            Objects.requireNonNull(ValueText.of(args.column(0), args.position(0, row), styles)));
   }
 }

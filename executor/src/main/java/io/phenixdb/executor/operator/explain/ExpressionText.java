@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator.explain;
 
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
@@ -125,7 +125,7 @@ public final class ExpressionText {
       return "NULL";
     }
     DataType type = constant.type();
-    String text = CastText.text(type, value, ZoneOffset.UTC);
+    String text = ValueText.standard(type, value, ZoneOffset.UTC);
     if (text.length() > MAX_CONSTANT) {
       text = text.substring(0, MAX_CONSTANT) + "...";
     }
@@ -181,7 +181,8 @@ public final class ExpressionText {
     return field instanceof Expression.Constant constant
             && constant.value() != null
             && constant.type().kind() != TypeKind.NULL
-        ? CastText.text(constant.type(), constant.value(), ZoneOffset.UTC).toUpperCase(Locale.ROOT)
+        ? ValueText.standard(constant.type(), constant.value(), ZoneOffset.UTC)
+            .toUpperCase(Locale.ROOT)
         : text(field, 0);
   }
 

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.foreign.ForeignLogin;
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
 import io.phenixdb.planner.catalog.foreign.SourceDialect;
@@ -264,7 +264,7 @@ public final class ForeignWriter implements AutoCloseable {
                     keys.scan().key().get(i).name()
                         + " = "
                         + (key.get(i).value() instanceof Object value
-                            ? CastText.text(key.get(i).type(), value, ZoneOffset.UTC)
+                            ? ValueText.standard(key.get(i).type(), value, ZoneOffset.UTC)
                             : "NULL"))
                 .collect(joining(", "));
         throw new DatabaseException(

@@ -3,9 +3,9 @@ package io.phenixdb.executor.operator.foreign;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.value.codec.CastText;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.executor.value.codec.Decimals;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.foreign.SourceColumn;
 import io.phenixdb.planner.catalog.foreign.SourceDialect;
 import io.phenixdb.storage.column.type.DataType;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets the parameters of remote statements. A value that the source would change is an error. */
 record ValueBinder(SourceDialect dialect) {
-  private static final DatetimeOutput UTC = DatetimeOutput.in(ZoneOffset.UTC);
+  private static final TextOutput UTC = TextOutput.postgres(ZoneOffset.UTC);
 
   /** SQLite keeps a number with a fraction as a double. */
   private static final int SQLITE_DIGITS = 15;
@@ -42,7 +42,7 @@ record ValueBinder(SourceDialect dialect) {
     if (dialect == SourceDialect.POSTGRESQL) {
       // A text without a type takes that of its column or cast.
       statement.setObject(
-          index, value == null ? null : PostgresValues.text(type, value, UTC), Types.OTHER);
+          index, value == null ? null : ValueText.of(type, value, UTC), Types.OTHER);
     } else if (value == null) {
       statement.setNull(
           index,
@@ -64,16 +64,15 @@ record ValueBinder(SourceDialect dialect) {
       case REAL, DOUBLE -> floating(type, (Double) value);
       case DECIMAL -> decimal(type, value, Decimals.of(value, type));
       case TIMESTAMP_TZ ->
-          PostgresValues.text(
-              dialect == SourceDialect.MYSQL ? DataType.TIMESTAMP : type, value, UTC);
+          ValueText.of(dialect == SourceDialect.MYSQL ? DataType.TIMESTAMP : type, value, UTC);
       case ARRAY ->
           dialect != SourceDialect.H2
-              ? PostgresValues.text(type, value, UTC)
+              ? ValueText.of(type, value, UTC)
               : Arrays.stream((Object[]) value)
                   .map(each -> each == null ? null : object(requireNonNull(type.component()), each))
                   .toArray();
       case EXTENDED -> extended(type, value);
-      default -> PostgresValues.text(type, value, UTC);
+      default -> ValueText.of(type, value, UTC);
     };
   }
 
@@ -96,9 +95,9 @@ record ValueBinder(SourceDialect dialect) {
 
   private Object extended(DataType type, Object value) {
     if (dialect == SourceDialect.PHENIXDB) {
-      return CastText.text(type, value, ZoneOffset.UTC);
+      return ValueText.standard(type, value, ZoneOffset.UTC);
     }
-    String text = PostgresValues.text(type, value, UTC);
+    String text = ValueText.of(type, value, UTC);
     if (type.is(ExtendedKind.NUMERIC)) {
       return decimal(type, value, CastText.parseDecimal(text, type));
     } else if (!type.is(ExtendedKind.INTERVAL) || dialect != SourceDialect.H2) {
@@ -115,6 +114,6 @@ record ValueBinder(SourceDialect dialect) {
 
   private static DatabaseException unfit(SqlState state, DataType type, Object value) {
     return new DatabaseException(
-        state, "the source cannot hold the value " + PostgresValues.text(type, value, UTC));
+        state, "the source cannot hold the value " + ValueText.of(type, value, UTC));
   }
 }

@@ -4,7 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
@@ -118,7 +118,7 @@ final class AlgorithmArguments {
     Object value = argument == null ? null : argument.value(context);
     return argument == null || value == null
         ? null
-        : CastText.text(argument.type(), value, context.zone());
+        : ValueText.standard(argument.type(), value, context.zone());
   }
 
   private @Nullable Set<String> labels(String name) {
@@ -133,7 +133,7 @@ final class AlgorithmArguments {
     ColumnVector names = column instanceof ArrayColumn array ? array.elements() : column;
     Set<String> labels = new HashSet<>();
     for (int i = 0; i < names.size(); i++) {
-      String label = CastText.text(names, i, context.zone());
+      String label = ValueText.standard(names, i, context.zone());
       if (label != null) {
         labels.add(label);
       }
@@ -198,7 +198,7 @@ final class AlgorithmArguments {
             ? new int[0]
             : Arrays.stream(vertices(reader, column)).filter(id -> id >= 0).toArray();
     if (found.length != 1) {
-      String key = column == null ? null : CastText.text(column, 0, context.zone());
+      String key = column == null ? null : ValueText.standard(column, 0, context.zone());
       throw Errors.invalidArgument(
           "SOURCE is "
               + key

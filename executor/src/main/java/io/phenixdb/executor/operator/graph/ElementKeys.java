@@ -4,7 +4,7 @@ import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -131,7 +131,8 @@ final class ElementKeys {
     for (int row = 0; row < rows.size(); row++) {
       StringBuilder text = new StringBuilder("(");
       for (int i = 0; i < rows.width(); i++) {
-        text.append(i > 0 ? "," : "").append(CastText.text(rows.column(i), row, context.zone()));
+        text.append(i > 0 ? "," : "")
+            .append(ValueText.standard(rows.column(i), row, context.zone()));
       }
       out.appendString(text.append(')').toString());
     }

@@ -3,8 +3,8 @@ package io.phenixdb.executor.operator.summary;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.phenixdb.executor.value.codec.CanonicalJson;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.NumericCodec;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
@@ -39,7 +39,7 @@ public final class ValueHash {
       case DoubleColumn doubles -> of(doubles.get(row));
       case BytesColumn json when kind == TypeKind.JSON -> of(CanonicalJson.of(json.string(row)));
       case BytesColumn bytes -> of(bytes, row);
-      default -> of(Objects.requireNonNull(CastText.text(column, row, ZoneOffset.UTC)));
+      default -> of(Objects.requireNonNull(ValueText.standard(column, row, ZoneOffset.UTC)));
     };
   }
 

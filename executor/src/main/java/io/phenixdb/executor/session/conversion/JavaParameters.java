@@ -8,6 +8,8 @@ import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -178,21 +180,22 @@ final class JavaParameters {
       case Character character -> character.toString();
       case Number number -> number.toString();
       case UUID uuid -> uuid.toString();
-      case float[] vector -> CastText.vectorText(vector);
+      case float[] vector -> ValueText.vector(vector, false, Dialect.STANDARD);
       case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
       case LocalDate date ->
           DateTimes.isInfiniteDate(DateTimes.days(date))
-              ? CastText.text(DataType.DATE, DateTimes.days(date), zone)
+              ? ValueText.standard(DataType.DATE, DateTimes.days(date), zone)
               : date.toString();
-      case LocalTime time -> CastText.text(DataType.TIME, time.toNanoOfDay() / 1000, zone);
+      case LocalTime time -> ValueText.standard(DataType.TIME, time.toNanoOfDay() / 1000, zone);
       case java.sql.Date date -> date.toString();
       case java.sql.Time time -> time.toString();
       case LocalDateTime dateTime ->
-          CastText.text(DataType.TIMESTAMP, DateTimes.micros(dateTime), zone);
+          ValueText.standard(DataType.TIMESTAMP, DateTimes.micros(dateTime), zone);
       case java.sql.Timestamp timestamp ->
-          CastText.text(DataType.TIMESTAMP, DateTimes.micros(timestamp.toLocalDateTime()), zone);
+          ValueText.standard(
+              DataType.TIMESTAMP, DateTimes.micros(timestamp.toLocalDateTime()), zone);
       case OffsetDateTime dateTime ->
-          CastText.text(
+          ValueText.standard(
               DataType.TIMESTAMP_TZ, DateTimes.micros(dateTime.toInstant()), dateTime.getOffset());
       default -> throw unfit(value, type);
     };

@@ -9,6 +9,7 @@ import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
@@ -154,7 +155,7 @@ public final class JavaValues implements ValueConversion {
         && !column.isNull(row)) {
       throw Errors.invalidArgument("a column of the NULL type holds a value");
     }
-    return CastText.text(column, row, datetimes.zone());
+    return ValueText.standard(column, row, datetimes.zone());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.command.time.AggregateRefresh;
-import io.phenixdb.executor.value.codec.CastText;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.printer.dump.DumpState;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -25,6 +25,7 @@ public record SnapshotState(Transaction transaction) implements DumpState {
     Long time = Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
     return time == null
         ? null
-        : CastText.text(stale.columns().get(StaleTable.FINAL_BEFORE).type(), time, ZoneOffset.UTC);
+        : ValueText.standard(
+            stale.columns().get(StaleTable.FINAL_BEFORE).type(), time, ZoneOffset.UTC);
   }
 }

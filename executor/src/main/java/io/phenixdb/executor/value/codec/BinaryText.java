@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.function.IntConsumer;
 
 /** The two text forms of binary values: hexadecimal and escaped. Stateless. */
 public final class BinaryText {
@@ -84,5 +85,16 @@ public final class BinaryText {
 
   private static boolean isDigit(byte digit, char max) {
     return digit >= '0' && digit <= max;
+  }
+
+  /** Passes on the characters of the hexadecimal format. */
+  public static void hexadecimal(byte[] value, IntConsumer out) {
+    HexFormat digits = HexFormat.of();
+    out.accept('\\');
+    out.accept('x');
+    for (byte each : value) {
+      out.accept(digits.toHighHexDigit(each));
+      out.accept(digits.toLowHexDigit(each));
+    }
   }
 }

@@ -56,7 +56,7 @@ final class BitStringCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return bits(value);
   }
 

@@ -17,14 +17,14 @@ final class CaselessTextCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     byte[] tail = ExtendedValues.tail(value);
     return new String(tail.length > 0 ? tail : ExtendedValues.key(value), StandardCharsets.UTF_8);
   }
 
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
-    out.text(consoleText(value, type, ZoneOffset.UTC));
+    out.text(text(value, type, TextOutput.standard(ZoneOffset.UTC)));
   }
 
   @Override

@@ -1,19 +1,15 @@
 package io.phenixdb.executor.value.codec;
 
-import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.VectorValues;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -24,107 +20,12 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The text of values as CAST to VARCHAR gives it, and values from text as CAST from VARCHAR takes
- * it.
- *
- * <p>Booleans are {@code TRUE} and {@code FALSE}; floating-point numbers the shortest text that
- * reads back equal ({@code 1.0}, {@code 1.0E10}, {@code NaN}); timestamps {@code 2026-01-01
- * 00:00:00[.ffffff]}; binary {@code \x0aff}; vectors {@code [1.0,2.0]}; arrays {@code [1,2,NULL]}
- * with strings in double quotes where they need it; intervals {@code 1-2} and {@code 1 02:03:04}.
- */
+/** Reads values from text, as CAST from VARCHAR does. {@link ValueText} writes them. */
 public final class CastText {
   /** The longest text of a decimal. Reading one takes time that is quadratic in its length. */
   private static final int MAX_NUMBER_CHARACTERS = 1_000;
 
   private CastText() {}
-
-  /** The text of a row, or null. */
-  public static @Nullable String text(ColumnVector column, int row, ZoneId zone) {
-    return column.isNull(row)
-        ? null
-        : text(column.type(), Objects.requireNonNull(BoxedValues.get(column, row)), zone);
-  }
-
-  /**
-   * The text of a row for a file, or null. It is PostgreSQL's text where the usual one would read
-   * back as another interval, such as 50 hours as 2 days and 2 hours.
-   */
-  public static @Nullable String exactText(ColumnVector column, int row, ZoneId zone) {
-    String text = text(column, row, zone);
-    DataType element = column.type();
-    while (element.component() != null) {
-      element = element.component();
-    }
-    boolean exact =
-        text == null
-            || !element.is(ExtendedKind.INTERVAL)
-            || Objects.deepEquals(parse(text, column.type(), zone), BoxedValues.get(column, row));
-    return exact ? text : PostgresValues.text(column, row, DatetimeOutput.in(zone));
-  }
-
-  /** The text of a value in layout form. */
-  public static String text(DataType type, Object value, ZoneId zone) {
-    return switch (type.kind()) {
-      case NULL -> "NULL";
-      case BOOLEAN -> (Long) value != 0 ? "true" : "false";
-      case TINYINT, SMALLINT, INTEGER, BIGINT -> value.toString();
-      case REAL -> Float.toString(((Double) value).floatValue());
-      case DOUBLE -> value.toString();
-      case DECIMAL -> Decimals.of(value, type).toPlainString();
-      case CHAR, VARCHAR, JSON -> new String((byte[]) value, StandardCharsets.UTF_8);
-      case VARBINARY -> "\\x" + HexFormat.of().formatHex((byte[]) value);
-      case DATE -> DatetimeText.date((Long) value);
-      case TIME -> DatetimeText.time((Long) value);
-      case TIMESTAMP -> DatetimeText.timestamp((Long) value);
-      case TIMESTAMP_TZ -> DatetimeText.timestampWithZone((Long) value, zone);
-      case INTERVAL_MONTH -> DatetimeText.months((Long) value);
-      case INTERVAL_MICROS -> DatetimeText.dayTime((Long) value);
-      case UUID -> uuid((byte[]) value).toString();
-      case ARRAY -> arrayText(type, (Object[]) value, zone);
-      case VECTOR -> vectorText((float[]) value);
-      case ENUM -> Objects.requireNonNull(type.enumeration()).text((Long) value);
-      case EXTENDED -> TypeCodec.of(type).consoleText((byte[]) value, type, zone);
-    };
-  }
-
-  private static UUID uuid(byte[] bytes) {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    return new UUID(buffer.getLong(), buffer.getLong());
-  }
-
-  /** The text of a vector: {@code [1.0,2.0]}. */
-  public static String vectorText(float[] vector) {
-    StringBuilder out = new StringBuilder(vector.length * 8 + 2).append('[');
-    for (int i = 0; i < vector.length; i++) {
-      if (i > 0) {
-        out.append(',');
-      }
-      out.append(vector[i]);
-    }
-    return out.append(']').toString();
-  }
-
-  private static String arrayText(DataType type, @Nullable Object[] values, ZoneId zone) {
-    DataType component = Objects.requireNonNull(type.component());
-    StringBuilder out = new StringBuilder("[");
-    for (int i = 0; i < values.length; i++) {
-      if (i > 0) {
-        out.append(',');
-      }
-      Object value = values[i];
-      if (value == null) {
-        out.append("NULL");
-      } else {
-        String text = text(component, value, zone);
-        out.append(
-            component.layout() == Layout.BYTES && ArrayText.needsQuotes(text)
-                ? ArrayText.quote(text)
-                : text);
-      }
-    }
-    return out.append(']').toString();
-  }
 
   /**
    * A value from text, in the layout of the type.

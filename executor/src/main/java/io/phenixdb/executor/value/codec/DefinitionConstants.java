@@ -103,6 +103,6 @@ public record DefinitionConstants(Supplier<DatetimeInput> session) implements Co
 
   /** A moment keeps its local time, and gains the offset. */
   private String write(Object value, DataType type) {
-    return PostgresValues.text(type, value, DatetimeOutput.in(session.get().zone()));
+    return ValueText.of(type, value, TextOutput.postgres(session.get().zone()));
   }
 }

@@ -85,7 +85,7 @@ public final class HstoreCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return text(pairs(value));
   }
 

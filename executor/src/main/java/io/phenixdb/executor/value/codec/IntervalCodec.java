@@ -102,19 +102,13 @@ public final class IntervalCodec implements TypeCodec {
     return fitted(datetimes.interval(text, first, last(range)), type);
   }
 
+  /** The standard dialect has its own forms for months alone, and for days and time alone. */
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
-    return datetimes.intervalStyle().text(Interval.decode(value));
-  }
-
-  /** The standard's form where it has one: for months alone, and for days and time alone. */
-  @Override
-  public String consoleText(byte[] value, DataType type, ZoneId zone) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     Interval interval = Interval.decode(value);
-    DataType standard = standardType(interval, type);
-    return standard == null
-        ? IntervalStyle.POSTGRES.text(interval)
-        : CastText.text(standard, box(interval, standard), zone);
+    return !output.isPostgres() && standardType(interval, type) instanceof DataType standard
+        ? ValueText.of(standard, box(interval, standard), output)
+        : output.intervalStyle().text(interval);
   }
 
   /** INTERVAL YEAR TO MONTH or INTERVAL DAY TO SECOND if that holds a value; else null. */
@@ -156,7 +150,7 @@ public final class IntervalCodec implements TypeCodec {
     Interval interval = Interval.decode(value);
     DataType standard = standardType(interval, type);
     if (standard == null) {
-      return consoleText(value, type, zone);
+      return text(value, type, TextOutput.standard(zone));
     }
     return standard.kind() == TypeKind.INTERVAL_MONTH
         ? Period.ofMonths(interval.months()).normalized()

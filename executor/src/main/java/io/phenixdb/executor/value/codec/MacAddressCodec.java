@@ -24,7 +24,7 @@ final class MacAddressCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return COLONS.formatHex(value, 0, LENGTH_BYTES);
   }
 

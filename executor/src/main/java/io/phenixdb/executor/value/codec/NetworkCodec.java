@@ -72,7 +72,7 @@ final class NetworkCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     Network network = Network.decode(value);
     return type.is(ExtendedKind.INET) && network.prefix() == network.width()
         ? network.host()

@@ -103,7 +103,7 @@ public final class NumericCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return Numerics.text(Numerics.decode(value));
   }
 

@@ -36,13 +36,13 @@ final class RangeCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     ValueRange range = ValueRange.decode(value);
     Function<ValueRange.Cut, @Nullable String> bound =
         cut ->
             cut.bound() == null
                 ? null
-                : PostgresValues.text(ValueRange.boundType(type), cut.bound(), datetimes);
+                : ValueText.of(ValueRange.boundType(type), cut.bound(), output.forFields());
     return text(flags(range), bound.apply(range.lower()), bound.apply(range.upper()));
   }
 

@@ -56,7 +56,7 @@ public final class RowCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     List<DataType> types = types(type);
     @Nullable Object[] fields = fields(value);
     StringJoiner text = new StringJoiner(",", "(", ")");
@@ -65,7 +65,7 @@ public final class RowCodec implements TypeCodec {
       text.add(
           field == null
               ? ""
-              : FieldText.quoted(PostgresValues.text(types.get(i), field, datetimes), "(),"));
+              : FieldText.quoted(ValueText.of(types.get(i), field, output.forFields()), "(),"));
     }
     return text.toString();
   }

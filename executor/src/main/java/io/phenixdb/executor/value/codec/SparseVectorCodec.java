@@ -45,7 +45,7 @@ final class SparseVectorCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     SparseVector vector = SparseVector.decode(value);
     StringJoiner text = new StringJoiner(",", "{", "}/" + vector.dimension());
     vector

@@ -59,7 +59,7 @@ public final class StandardTypes {
             ? null
             : TypeCodec.of(type).conversion(type, of(type), DatetimeInput.in(zone));
     return conversion == null
-        ? CastText.text(type, value, zone).getBytes(StandardCharsets.UTF_8)
+        ? ValueText.standard(type, value, zone).getBytes(StandardCharsets.UTF_8)
         : conversion.apply(value);
   }
 }

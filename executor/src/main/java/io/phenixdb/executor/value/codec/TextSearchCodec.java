@@ -43,13 +43,13 @@ final class TextSearchCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return new String(ExtendedValues.key(value), StandardCharsets.UTF_8);
   }
 
   @Override
   public void send(byte[] value, DataType type, BinaryOutput out) {
-    String text = consoleText(value, type, ZoneOffset.UTC);
+    String text = text(value, type, TextOutput.standard(ZoneOffset.UTC));
     if (type.is(ExtendedKind.TSQUERY)) {
       TsQuery query = TsQueries.read(text);
       send(query, out.integer(query.nodeCount(), 4));

@@ -34,13 +34,8 @@ public interface TypeCodec {
   /** The value of a text, fitted to the type; an error of class 22 for a text that is none. */
   byte[] parse(String text, DataType type, DatetimeInput datetimes);
 
-  /** The text of a value as PostgreSQL writes it. {@link #parse} reads it back without a loss. */
-  String text(byte[] value, DataType type, DatetimeOutput datetimes);
-
-  /** The text of a value over JDBC and in the console. */
-  default String consoleText(byte[] value, DataType type, ZoneId zone) {
-    return text(value, type, DatetimeOutput.in(zone));
-  }
+  /** The text of a value. In PostgreSQL's dialect, {@link #parse} reads it back without a loss. */
+  String text(byte[] value, DataType type, TextOutput output);
 
   /** The text that a cast to a type of texts gives, or null where that is the usual text. */
   default @Nullable String castText(byte[] value, DataType to) {
@@ -65,7 +60,7 @@ public interface TypeCodec {
 
   /** The Java object of a value; by default its text. */
   default Object toJava(byte[] value, DataType type, ZoneId zone) {
-    return consoleText(value, type, zone);
+    return text(value, type, TextOutput.standard(zone));
   }
 
   /** The value of a Java object other than a string, or null for an object of another class. */

@@ -14,9 +14,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -161,17 +159,8 @@ public final class VectorCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
-    StringJoiner text = new StringJoiner(",", "[", "]");
-    for (float component : components(value)) {
-      text.add(PostgresNumbers.of(component));
-    }
-    return text.toString();
-  }
-
-  @Override
-  public String consoleText(byte[] value, DataType type, ZoneId zone) {
-    return CastText.vectorText(components(value));
+  public String text(byte[] value, DataType type, TextOutput output) {
+    return ValueText.vector(components(value), false, output.dialect());
   }
 
   @Override

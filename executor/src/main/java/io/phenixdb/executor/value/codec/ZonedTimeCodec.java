@@ -15,7 +15,7 @@ final class ZonedTimeCodec implements TypeCodec {
   }
 
   @Override
-  public String text(byte[] value, DataType type, DatetimeOutput datetimes) {
+  public String text(byte[] value, DataType type, TextOutput output) {
     return ZonedTime.decode(value).text();
   }
 

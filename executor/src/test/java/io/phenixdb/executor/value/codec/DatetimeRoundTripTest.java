@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
 import java.time.Instant;
@@ -34,7 +35,8 @@ class DatetimeRoundTripTest {
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       ZoneId zone = ZONES.get(i % ZONES.size());
-      DatetimeOutput output = new DatetimeOutput(zone, style, IntervalStyle.POSTGRES, false);
+      TextOutput output =
+          new TextOutput(Dialect.POSTGRESQL, zone, style, IntervalStyle.POSTGRES, false);
       DatetimeInput input = new DatetimeInput(zone, style.order(), CLOCK);
       long limit = i % 2 == 0 ? 2_000_000_000_000_000L : 200_000_000_000_000_000L;
       long micros = i < 2 ? (1 - 2 * i) * Infinity.TIMESTAMP : random.nextLong(-limit, limit);
@@ -48,7 +50,7 @@ class DatetimeRoundTripTest {
   @EnumSource(IntervalStyle.class)
   void intervalsInEveryStyle(IntervalStyle style) {
     ZoneId zone = ZONES.getFirst();
-    DatetimeOutput output = new DatetimeOutput(zone, DateStyle.DEFAULT, style, false);
+    TextOutput output = new TextOutput(Dialect.POSTGRESQL, zone, DateStyle.DEFAULT, style, false);
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       long micros = random.nextInt(-i, i + 1) * (long) Math.pow(60, random.nextInt(8));
@@ -59,7 +61,7 @@ class DatetimeRoundTripTest {
   }
 
   private static void assertReadsBack(
-      DatetimeOutput output, DatetimeInput input, DataType type, long value) {
+      TextOutput output, DatetimeInput input, DataType type, long value) {
     String text = output.text(type, value);
     assertEquals(value, input.parse(text, type), text);
   }

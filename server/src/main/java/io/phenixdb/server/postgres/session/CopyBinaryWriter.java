@@ -1,6 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
@@ -26,7 +26,7 @@ final class CopyBinaryWriter implements RowWriter {
     this.out = out;
     this.forms =
         columns.stream()
-            .map(column -> ValueForm.of(column.type(), true, DatetimeOutput.in(ZoneOffset.UTC)))
+            .map(column -> ValueForm.of(column.type(), true, TextOutput.postgres(ZoneOffset.UTC)))
             .toArray(ValueForm[]::new);
   }
 

@@ -1,6 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.server.postgres.type.ValueForm;
 import io.phenixdb.storage.column.batch.Batch;
@@ -12,7 +12,7 @@ import java.time.ZoneOffset;
 final class CopyTextWriter implements RowWriter {
   private final ServerOutput out;
   private final ValueForm text =
-      ValueForm.of(DataType.VARCHAR, true, DatetimeOutput.in(ZoneOffset.UTC));
+      ValueForm.of(DataType.VARCHAR, true, TextOutput.postgres(ZoneOffset.UTC));
 
   private final int fields;
 

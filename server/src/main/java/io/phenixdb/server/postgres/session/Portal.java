@@ -3,7 +3,7 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.transaction.Cursor;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.column.batch.Batch;
@@ -86,7 +86,7 @@ final class Portal implements Cursor.Source, AutoCloseable {
    *
    * @return the number of rows, or {@link #UNDECIDED}
    */
-  int lookUp(ServerOutput out, DatetimeOutput datetimes) {
+  int lookUp(ServerOutput out, TextOutput datetimes) {
     PointQuery query = prepared.pointQuery();
     if (query == null) {
       return UNDECIDED;

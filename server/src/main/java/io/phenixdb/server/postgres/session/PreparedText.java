@@ -5,13 +5,14 @@ import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.transaction.CursorStatement;
-import io.phenixdb.executor.value.codec.PostgresValues;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.type.ParameterValue;
 import io.phenixdb.server.postgres.type.WireType;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
@@ -203,9 +204,10 @@ final class PreparedText implements AutoCloseable {
             ? ParameterValue.ofBinary(value, type)
             : ParameterValue.ofBinary(value, oids[index]);
     return read instanceof float[] vector && type.isCharacter()
-        ? PostgresValues.vector(
+        ? ValueText.vector(
             vector,
-            oids[index] == PostgresType.BIT.oid() || oids[index] == PostgresType.VARBIT.oid())
+            oids[index] == PostgresType.BIT.oid() || oids[index] == PostgresType.VARBIT.oid(),
+            Dialect.POSTGRESQL)
         : read;
   }
 

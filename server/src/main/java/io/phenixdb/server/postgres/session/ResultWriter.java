@@ -1,6 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -22,10 +22,7 @@ final class ResultWriter implements RowWriter {
   private final ValueForm[] forms;
 
   ResultWriter(
-      ServerOutput out,
-      List<ResultColumn> columns,
-      ResultFormats formats,
-      DatetimeOutput datetimes) {
+      ServerOutput out, List<ResultColumn> columns, ResultFormats formats, TextOutput datetimes) {
     this.out = out;
     this.forms = new ValueForm[columns.size()];
     for (int i = 0; i < forms.length; i++) {
@@ -33,7 +30,7 @@ final class ResultWriter implements RowWriter {
     }
   }
 
-  private static ValueForm form(ResultColumn column, boolean binary, DatetimeOutput datetimes) {
+  private static ValueForm form(ResultColumn column, boolean binary, TextOutput datetimes) {
     PostgresType own = binary ? ColumnOrigin.ownType(column) : null;
     boolean number = own == PostgresType.OID || own == PostgresType.XID;
     ValueForm oid = (out, values, row) -> out.int32((int) ((LongColumn) values).get(row));

@@ -1,7 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -26,7 +26,7 @@ interface RowWriter {
       ServerOutput out,
       List<ResultColumn> columns,
       ResultFormats formats,
-      DatetimeOutput datetimes) {
+      TextOutput datetimes) {
     return switch (statement.tag()) {
       case StatementTag.COPY, StatementTag.COPY_HEADER ->
           new CopyTextWriter(out, statement.recordFields());

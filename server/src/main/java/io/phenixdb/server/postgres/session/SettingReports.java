@@ -3,10 +3,11 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DateStyle;
-import io.phenixdb.executor.value.codec.DatetimeOutput;
 import io.phenixdb.executor.value.codec.IntervalStyle;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.parser.text.ClientEncodings;
 import io.phenixdb.server.postgres.message.ServerOutput;
+import io.phenixdb.storage.catalog.Dialect;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -82,13 +83,14 @@ final class SettingReports {
   }
 
   /** How dates and times are shown. */
-  DatetimeOutput datetimes() {
+  TextOutput datetimes() {
     String setting = session.option(SettingDefinition.DATE_STYLE);
     if (!setting.equals(dateStyleSetting)) {
       dateStyle = DateStyle.DEFAULT.with(setting);
       dateStyleSetting = setting;
     }
-    return new DatetimeOutput(
+    return new TextOutput(
+        Dialect.POSTGRESQL,
         session.zone(),
         dateStyle,
         IntervalStyle.of(session.option(SettingDefinition.INTERVAL_STYLE)),

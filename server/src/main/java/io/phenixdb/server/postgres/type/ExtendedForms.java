@@ -4,11 +4,10 @@ import io.phenixdb.executor.session.conversion.JavaValues;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.BinaryInput;
 import io.phenixdb.executor.value.codec.BinaryOutput;
-import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.executor.value.codec.NumericCodec;
-import io.phenixdb.executor.value.codec.PostgresValues;
 import io.phenixdb.executor.value.codec.TypeCodec;
+import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.server.postgres.message.ClientMessage;
@@ -118,7 +117,7 @@ final class ExtendedForms {
     private static @Nullable String textOf(@Nullable Object value) {
       return switch (value) {
         case null -> null;
-        case byte[] bytes -> CastText.text(DataType.VARBINARY, bytes, ZoneOffset.UTC);
+        case byte[] bytes -> ValueText.standard(DataType.VARBINARY, bytes, ZoneOffset.UTC);
         case Object[] elements ->
             Arrays.stream(elements)
                 .map(Input::elementText)
@@ -135,9 +134,7 @@ final class ExtendedForms {
 
     private static String elementText(@Nullable Object element) {
       String text = textOf(element);
-      return text == null
-          ? "NULL"
-          : element instanceof Object[] ? text : PostgresValues.quoted(text);
+      return text == null ? "NULL" : element instanceof Object[] ? text : ValueText.quoted(text);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.value.codec;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle.Format;
 import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -13,13 +14,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The output routine of dates, times, timestamps and intervals for PostgreSQL's clients, with the
- * settings that it depends on.
+ * The dialect and the settings that the texts of values depend on.
  *
  * @param escapesBytes whether binary values are written in the escape format, not in hexadecimal
  */
-public record DatetimeOutput(
-    ZoneId zone, DateStyle dateStyle, IntervalStyle intervalStyle, boolean escapesBytes) {
+public record TextOutput(
+    Dialect dialect,
+    ZoneId zone,
+    DateStyle dateStyle,
+    IntervalStyle intervalStyle,
+    boolean escapesBytes) {
   private static final DateTimeFormatter ABBREVIATION = pattern("zzz");
   private static final DateTimeFormatter NAMES_DAY_FIRST = pattern("EEE dd MMM");
   private static final DateTimeFormatter NAMES_MONTH_FIRST = pattern("EEE MMM dd");
@@ -29,26 +33,48 @@ public record DatetimeOutput(
   }
 
   /** The output in PostgreSQL's default styles. */
-  public static DatetimeOutput in(ZoneId zone) {
-    return new DatetimeOutput(zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
+  public static TextOutput postgres(ZoneId zone) {
+    return new TextOutput(
+        Dialect.POSTGRESQL, zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
   }
 
-  /** The text of a value of one of these types. */
+  /** The output over JDBC and in the console. */
+  public static TextOutput standard(ZoneId zone) {
+    return new TextOutput(Dialect.STANDARD, zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
+  }
+
+  boolean isPostgres() {
+    return dialect.isPostgres();
+  }
+
+  /** The output inside rows and ranges, which only have PostgreSQL's syntax. */
+  TextOutput forFields() {
+    return isPostgres() ? this : postgres(zone);
+  }
+
+  /** The text of a date, a time, a timestamp or an interval. */
   public String text(DataType type, long value) {
     TypeKind kind = type.kind();
-    if (IntervalCodec.isInterval(type)) {
+    if (IntervalCodec.isInterval(type) && isPostgres()) {
       return intervalStyle.text(IntervalCodec.of(value, type));
     }
-    if (dateStyle.format() == Format.ISO || kind == TypeKind.TIME || Infinity.is(kind, value)) {
-      return CastText.text(type, value, zone);
-    }
-    if (kind == TypeKind.DATE) {
-      LocalDate date = LocalDate.ofEpochDay(value);
-      return numbers(date) + DatetimeText.era(date);
-    }
-    return kind == TypeKind.TIMESTAMP
-        ? timestamp(value, "")
-        : timestamp(DateTimes.toLocal(value, zone), " " + zoneName(DateTimes.instant(value)));
+    boolean styled = dateStyle.format() != Format.ISO && !Infinity.is(kind, value);
+    return switch (kind) {
+      case INTERVAL_MONTH -> DatetimeText.months(value);
+      case INTERVAL_MICROS -> DatetimeText.dayTime(value);
+      case TIME -> DatetimeText.time(value);
+      case DATE -> styled ? date(LocalDate.ofEpochDay(value)) : DatetimeText.date(value);
+      case TIMESTAMP -> styled ? timestamp(value, "") : DatetimeText.timestamp(value);
+      case TIMESTAMP_TZ ->
+          styled
+              ? timestamp(DateTimes.toLocal(value, zone), " " + zoneName(DateTimes.instant(value)))
+              : DatetimeText.timestampWithZone(value, zone);
+      default -> throw new IllegalArgumentException(type + " is no date, time or interval");
+    };
+  }
+
+  private String date(LocalDate date) {
+    return numbers(date) + DatetimeText.era(date);
   }
 
   private String timestamp(long localMicros, String zoneName) {

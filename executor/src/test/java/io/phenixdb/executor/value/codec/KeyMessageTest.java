@@ -1,0 +1,44 @@
+package io.phenixdb.executor.value.codec;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KeyMessageTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          DATE ARRAY   | {1970-01-01}
+          DATE ARRAY   | {1970-01-02,NULL}
+          DATE ARRAY   | {}
+          DATE         | infinity
+          TIMESTAMPTZ  | 2026-01-02 03:04:05.5+00
+          BOOLEAN      | true
+          DECIMAL(5,2) | 1.50
+          DOUBLE       | 1.0E15
+          CITEXT       | Ida
+          INET         | 10.0.0.1
+          INTERVAL     | 1 months 2 days 3 seconds
+          """)
+  void aDuplicateKeyIsShownWithItsValue(String type, String text) throws SQLException {
+    try (Connection connection =
+            DriverManager.getConnection("jdbc:phenix:mem:" + UUID.randomUUID());
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE t (k " + type + ", UNIQUE (k))");
+      String insert = "INSERT INTO t VALUES ('" + text + "')";
+      statement.execute(insert);
+      String message =
+          assertThrows(SQLException.class, () -> statement.execute(insert)).getMessage();
+      assertTrue(message.contains("(k) = (" + text + ")"), message);
+    }
+  }
+}
