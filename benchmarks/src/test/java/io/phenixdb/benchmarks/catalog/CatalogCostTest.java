@@ -58,8 +58,8 @@ class CatalogCostTest {
   void onePartitionCostsTheSameBesideMany(String script) throws SQLException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     List<String> statements = List.of(script.split("; "));
-    try (Connection small = partitioned(statements, 5);
-        Connection large = partitioned(statements, Integer.getInteger("phenix.partitions", 300))) {
+    try (Connection small = filled(statements, 5);
+        Connection large = filled(statements, Integer.getInteger("phenix.partitions", 300))) {
       CatalogTask.Costs bytes =
           CatalogTask.sql(
                   "partition",
@@ -71,12 +71,29 @@ class CatalogCostTest {
     }
   }
 
-  private static Connection partitioned(List<String> statements, int partitions)
-      throws SQLException {
+  @Test
+  void aCommitDoesNotVisitUnrelatedSearchIndexesAndGraphs() throws SQLException {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<String> statements =
+        List.of(
+            "CREATE TABLE t# (id INT PRIMARY KEY, v VECTOR(2), body TEXT)",
+            "CREATE VECTOR INDEX v# ON t# (v)",
+            "CREATE FULLTEXT INDEX f# ON t# (body)",
+            "CREATE PROPERTY GRAPH g# VERTEX TABLES (t#)");
+    try (Connection small = filled(statements, 2);
+        Connection large = filled(statements, 100)) {
+      CatalogTask.Costs bytes =
+          CatalogTask.sql("table", "CREATE TABLE extra (n INT)", "DROP TABLE extra")
+              .measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);
+      assertTrue(bytes.ratio() < 1.3, bytes.toString());
+    }
+  }
+
+  private static Connection filled(List<String> statements, int count) throws SQLException {
     Connection connection = CatalogShape.TABLES.open(0);
     try (Statement statement = connection.createStatement()) {
       for (String sql : statements) {
-        for (int i = 0; i < (sql.contains("#") ? partitions : 1); i++) {
+        for (int i = 0; i < (sql.contains("#") ? count : 1); i++) {
           statement.execute(sql.replace("#", Integer.toString(i)));
         }
       }

@@ -421,10 +421,11 @@ public final class CatalogVersion implements Catalog {
     Boolean known = hasVectorExpressions;
     if (known == null) {
       known =
-          vectorIndexes.values().stream()
-              .anyMatch(index ->
-                  table(index.tableId()) instanceof TableDefinition table
-                      && table.columns().get(index.column()).isHidden());
+          tables.has(Link.Kind.HAS_GENERATED_COLUMN)
+              && vectorIndexes.values().stream()
+                  .anyMatch(index ->
+                      table(index.tableId()) instanceof TableDefinition table
+                          && table.columns().get(index.column()).isHidden());
       hasVectorExpressions = known;
     }
     return known;

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -149,9 +148,7 @@ public final class PartitionPlanner {
 
   /** A query for the rows that a new partition would take from the default one, if there is one. */
   private List<SelectBuilder> inDefault(SqlNode condition) {
-    return level.hasDefault()
-        ? List.of(rows(table.name(), condition))
-        : List.of();
+    return level.hasDefault() ? List.of(rows(table.name(), condition)) : List.of();
   }
 
   private static SelectBuilder rows(QualifiedName of, SqlNode condition) {
@@ -159,8 +156,7 @@ public final class PartitionPlanner {
   }
 
   private TableDefinition with(Partition partition) {
-    return parent.with(
-        level.plus(partition));
+    return parent.with(level.plus(partition));
   }
 
   private CatalogChange view(Partition partition, QualifiedName name) {
