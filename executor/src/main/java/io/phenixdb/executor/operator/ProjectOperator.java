@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param keepsMask for a consumer that reads under a mask, where all expressions are {@link
  *     Evaluator#cheap}: a few rows that a filter has left out are computed too, which costs less
  *     than a copy of every operand
+ * @param sized whether the results may be so large that batches must be split
  */
-public record ProjectOperator(Operator input, List<Evaluator> expressions, boolean keepsMask)
+public record ProjectOperator(
+    Operator input, List<Evaluator> expressions, boolean keepsMask, boolean sized)
     implements Operator {
   public ProjectOperator {
     expressions = List.copyOf(expressions);
@@ -25,6 +27,11 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions, boole
   /** Computes no row but those that count. */
   public ProjectOperator(Operator input, List<Evaluator> expressions) {
     this(input, expressions, false);
+  }
+
+  /** A projection that is sized if its expressions call for that. */
+  public ProjectOperator(Operator input, List<Evaluator> expressions, boolean keepsMask) {
+    this(input, expressions, keepsMask, !keepsMask && SizedProjection.isNeeded(expressions));
   }
 
   @Override
@@ -51,7 +58,7 @@ public record ProjectOperator(Operator input, List<Evaluator> expressions, boole
   }
 
   private BatchCursor project(BatchCursor cursor, ExecutionContext context) {
-    if (!keepsMask && SizedProjection.isNeeded(expressions)) {
+    if (sized) {
       return new SizedProjection(cursor, expressions, context);
     }
     return new BatchCursor() {

@@ -17,8 +17,11 @@ public final class StatementActivity implements StatementProgress {
   private final Cancellation cancellation;
   private volatile long rowsDone;
   private volatile long helperCpuNanos;
-  private volatile long rowsTotal = -1;
-  private final LongAdder rowsToScan = new LongAdder();
+
+  /** One more than the total, so that a new statement needs no volatile write for -1. */
+  private volatile long totalPlusOne;
+
+  private volatile long rowsToScan;
   private final LongAdder rowsScanned = new LongAdder();
 
   private volatile @Nullable IndexBuild indexBuild;
@@ -61,9 +64,7 @@ public final class StatementActivity implements StatementProgress {
 
   /** Rows read, loaded, written or moved so far. */
   public long rowsDone() {
-    return rowsTotal >= 0 || rowsToScan.sum() == 0
-        ? rowsDone
-        : Math.min(rowsScanned.sum(), rowsToScan.sum());
+    return totalPlusOne > 0 || rowsToScan == 0 ? rowsDone : Math.min(rowsScanned.sum(), rowsToScan);
   }
 
   /**
@@ -71,14 +72,15 @@ public final class StatementActivity implements StatementProgress {
    * large tables that it has begun to read.
    */
   public long rowsTotal() {
-    long toScan = rowsToScan.sum();
-    return rowsTotal >= 0 || toScan == 0 ? rowsTotal : toScan;
+    long toScan = rowsToScan;
+    long total = totalPlusOne - 1;
+    return total >= 0 || toScan == 0 ? total : toScan;
   }
 
   @Override
   public void tell(long done, long total) {
     rowsDone = done;
-    rowsTotal = total;
+    totalPlusOne = total + 1;
   }
 
   /** The last index that it has begun to build, or null. */
@@ -110,8 +112,8 @@ public final class StatementActivity implements StatementProgress {
   }
 
   @Override
-  public void scans(long rows) {
-    rowsToScan.add(rows);
+  public synchronized void scans(long rows) {
+    rowsToScan += rows;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,10 @@ public final class TableColumns {
   private static final long MAX_HEAP_BYTES = 4 << 20;
 
   private final TableStore store;
+
+  /** A cache that threads share without synchronization: its entries are immutable. */
+  private final @Nullable Selected[] selections = new Selected[8];
+
   private final Map<Integer, Kept> kept = new TreeMap<>();
   private final List<StoredPatch> inHeap = new ArrayList<>(0);
   private long heapBytes;
@@ -197,5 +202,20 @@ public final class TableColumns {
     return ScanUnit.all(store.contents()).stream()
         .map(unit -> (PatchedBlock) unit.block())
         .filter(PatchedBlock::isPatched);
+  }
+
+  private record Selected(TableDefinition table, int[] ordinals, ColumnSelection selection) {}
+
+  /** As {@link ColumnSelection#of}, for lookups that ask for the same columns again and again. */
+  @SuppressWarnings("ReferenceEquality")
+  public ColumnSelection select(TableDefinition table, int[] ordinals) {
+    int slot =
+        (ordinals.length == 0 ? 0 : ordinals.length + 3 * ordinals[0]) & (selections.length - 1);
+    Selected known = selections[slot];
+    if (known == null || known.table != table || !Arrays.equals(known.ordinals, ordinals)) {
+      known = new Selected(table, ordinals.clone(), ColumnSelection.of(table, ordinals));
+      selections[slot] = known;
+    }
+    return known.selection;
   }
 }

@@ -278,7 +278,9 @@ public final class TableStore {
    */
   public void apply(long timestamp, TableEffects effects, long oldest) {
     raiseOldestSnapshot(oldest);
-    emptiedAt = Long.MAX_VALUE;
+    if (liveRows == 0) {
+      emptiedAt = Long.MAX_VALUE;
+    }
     if (!effects.ended().isEmpty()) {
       long count = 0;
       for (long[] rowIds : effects.ended()) {

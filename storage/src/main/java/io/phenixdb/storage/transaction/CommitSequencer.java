@@ -237,7 +237,13 @@ public final class CommitSequencer {
     }
     List<LogRecord> records =
         !log.keepsRecords() ? List.of() : effects.isLarge() ? null : encode(effects);
-    return new Staged(transaction, effects, records, heapRoom.require(effects, state::table));
+    return new Staged(
+        transaction,
+        effects,
+        records,
+        transaction.writeSet().isOneSmallRow()
+            ? heapRoom.requireLittle()
+            : heapRoom.require(effects, state::table));
   }
 
   /** Appends a commit to the log, after a PREPARE record if there is one. */

@@ -137,4 +137,9 @@ final class HeapRoom {
     }
     return new Reservation(pieces);
   }
+
+  /** Makes sure of the room that every commit needs, which is enough for one small row. */
+  Reservation requireLittle() {
+    return require(BESIDE_BYTES);
+  }
 }

@@ -26,6 +26,7 @@ import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongPredicate;
@@ -48,6 +49,8 @@ final class TableWriteSet {
   /** The part of the memory for new rows that is worth a file. */
   private static final int FILE_SHARE = 16;
 
+  private static final int SMALL_ROW_BYTES = 1 << 12;
+
   /** The end of an own row that no longer stands; own rows are looked at as of 0. */
   private static final long GONE = 0;
 
@@ -58,7 +61,7 @@ final class TableWriteSet {
   private final List<StaleTable.Follower> followers;
   private final List<DeltaChunk> chunks = new ArrayList<>();
   private final List<RowBlock> blocks = new ArrayList<>();
-  private final List<UncommittedKeys> indexes = new ArrayList<>();
+  private List<UncommittedKeys> indexes = List.of();
   private final PendingTombstones ended = new PendingTombstones();
 
   private int nextOrdinal;
@@ -86,7 +89,7 @@ final class TableWriteSet {
       boolean same = wanted.size() == columns.length;
       for (int i = 0; same && i < columns.length; i++) {
         ColumnDefinition column = wanted.get(i);
-        same = column.id() == columnIds[i] && column.type().equals(columns[i].type());
+        same = column.id() == columnIds[i] && Objects.equals(column.type(), columns[i].type());
       }
       return same;
     }
@@ -249,6 +252,10 @@ final class TableWriteSet {
       }
     }
     return rowIds;
+  }
+
+  boolean isOneSmallRow() {
+    return lone != null && chunkBytes <= SMALL_ROW_BYTES;
   }
 
   boolean untouched() {
@@ -507,6 +514,9 @@ final class TableWriteSet {
     }
     UncommittedKeys fresh =
         new UncommittedKeys(blocks, columns, files, hotBudget.limitBytes() / FILE_SHARE);
+    if (indexes.isEmpty()) {
+      indexes = new ArrayList<>(1);
+    }
     indexes.add(fresh);
     return fresh;
   }

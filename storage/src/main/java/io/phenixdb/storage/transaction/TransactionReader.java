@@ -489,7 +489,8 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (recorded) {
       transaction.traces().fetched(table.id(), rowIds, blocks, count);
     }
-    ColumnSelection selection = ColumnSelection.of(table, columns);
+    ColumnSelection selection =
+        store == null ? ColumnSelection.of(table, columns) : store.columns().select(table, columns);
     if (recorded && transaction.recorded()) {
       selection.countReads(blocks, rows.offsets(), count);
     }

@@ -27,7 +27,7 @@ record TransactionSequences(WriteSet writes, DatabaseState committed) {
       return shared;
     }
     SequenceState created = create(sequenceId);
-    writes.sequences().put(sequenceId, created);
+    var _ = writes.putSequence(sequenceId, created);
     return created;
   }
 

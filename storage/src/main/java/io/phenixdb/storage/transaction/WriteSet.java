@@ -36,7 +36,7 @@ final class WriteSet {
   private int[] catalogPositions = NO_POSITIONS;
 
   /** Sequences that this transaction has created or restarted, by id. */
-  private final Map<Long, SequenceState> sequences = new TreeMap<>();
+  private Map<Long, SequenceState> sequences = Map.of();
 
   private int restarts;
 
@@ -209,7 +209,7 @@ final class WriteSet {
 
   void restart(SequenceState sequence) {
     long id = sequence.definition().id();
-    operations.add(new Operation.SequenceRestarted(id, sequences.put(id, sequence)));
+    operations.add(new Operation.SequenceRestarted(id, putSequence(id, sequence)));
     restarts++;
   }
 
@@ -352,5 +352,17 @@ final class WriteSet {
         }
       }
     }
+  }
+
+  boolean isOneSmallRow() {
+    return tables.size() == 1 && tables.getFirst().isOneSmallRow();
+  }
+
+  /** Returns the state that it replaces. */
+  @Nullable SequenceState putSequence(long id, SequenceState sequence) {
+    if (sequences.isEmpty()) {
+      sequences = new TreeMap<>();
+    }
+    return sequences.put(id, sequence);
   }
 }

@@ -103,7 +103,7 @@ final class HeapRun extends KeyRun {
       lookups += wholeKey ? 1 : 0;
       return super.find(prefix, wholeKey, accepts);
     }
-    long found = hashed.find(prefix.key(), prefix.scratch);
+    long found = hashed.find(prefix.key(), prefix.scratch());
     if (found < 0) {
       return findFrom(~found, prefix, accepts);
     }

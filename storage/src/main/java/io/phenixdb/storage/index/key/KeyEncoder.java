@@ -15,6 +15,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes keys to bytes whose unsigned order is the order of the keys, with NULL last in each
@@ -44,10 +45,25 @@ public final class KeyEncoder {
 
   private byte[] bytes = new byte[32];
   private int length;
-  private final EncodedKey key = new EncodedKey();
 
-  /** Holds the entries that a search compares with {@link #key}. */
-  final EncodedKey scratch = new EncodedKey();
+  // Made on demand: each transaction has an encoder, and most search only hash tables.
+  private @Nullable EncodedKey key;
+  private @Nullable EncodedKey scratch;
+
+  /** Holds the entries that a search compares with {@link #key()}. */
+  EncodedKey scratch() {
+    if (scratch == null) {
+      scratch = new EncodedKey();
+    }
+    return scratch;
+  }
+
+  private EncodedKey view(int end) {
+    EncodedKey view = key == null ? new EncodedKey() : key;
+    key = view;
+    view.set(bytes, 0, end);
+    return view;
+  }
 
   /** Whether the encoding of a type sorts as SQL does. JSON is encoded for equality only. */
   public static boolean preservesOrder(DataType type) {
@@ -57,9 +73,10 @@ public final class KeyEncoder {
 
   /** Whether values of two types have the same encoding. */
   public static boolean encodesAlike(DataType left, DataType right) {
-    return left.layout() == right.layout()
-        && (left.layout() == Layout.LONG
-            || left.layout() == Layout.DOUBLE
+    Layout layout = left.layout();
+    return layout == right.layout()
+        && (layout == Layout.LONG
+            || layout == Layout.DOUBLE
             || (left.kind() == right.kind() && left.extension() == right.extension()));
   }
 
@@ -222,15 +239,13 @@ public final class KeyEncoder {
 
   /** The content as a search key, valid until the content changes. */
   EncodedKey key() {
-    key.set(bytes, 0, length);
-    return key;
+    return view(length);
   }
 
   /** {@link #after} as a search key, valid until the content changes. */
   EncodedKey keyAfter() {
     bytes[length] = (byte) AFTER_ALL;
-    key.set(bytes, 0, length + 1);
-    return key;
+    return view(length + 1);
   }
 
   /** The content, up to {@link #length}. */

@@ -88,18 +88,18 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
    * @param wholeKey whether the content has all columns
    */
   long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
-    long from = seek(prefix.key(), prefix.scratch);
+    long from = seek(prefix.key(), prefix.scratch());
     return from == entries() ? 0 : findFrom(from, prefix, accepts);
   }
 
   /** Like {@link #find}, given the first entry that is not less than the prefix. */
   final long findFrom(long from, KeyEncoder prefix, LongPredicate accepts) {
     EncodedKey after = prefix.keyAfter();
-    if (!isLess(from, after, prefix.scratch)) {
+    if (!isLess(from, after, prefix.scratch())) {
       return 0;
     }
     // Most keys have one entry, which one more comparison shows.
-    long to = seekFrom(from + 1, after, prefix.scratch);
+    long to = seekFrom(from + 1, after, prefix.scratch());
     for (long entry = unmarked(to - 1, from - 1, -1);
         entry >= from;
         entry = unmarked(entry - 1, from - 1, -1)) {

@@ -7,13 +7,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction, or the advisory locks of a session: what it holds, and what it waits for. */
 public final class LockHolder implements LockTable.Entry {
-  // Each transaction sets the field twice, and needs no memory fence for that.
+  // Each transaction sets these fields, and needs no memory fence for that.
   private static final AtomicLongFieldUpdater<LockHolder> SESSION =
       AtomicLongFieldUpdater.newUpdater(LockHolder.class, "sessionId");
+  private static final AtomicReferenceFieldUpdater<LockHolder, Object> CALLER =
+      AtomicReferenceFieldUpdater.newUpdater(LockHolder.class, Object.class, "caller");
 
   /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
   final List<Claim> claims = new ArrayList<>(2);
@@ -49,8 +52,9 @@ public final class LockHolder implements LockTable.Entry {
    *
    * @param caller who drives it; see {@link #setCaller}
    */
+  @SuppressWarnings("NullAway.Init")
   public LockHolder(Object caller) {
-    this.caller = caller;
+    CALLER.lazySet(this, caller);
   }
 
   /**
