@@ -60,6 +60,11 @@
 ]]></replacevalue>
     </change-template>
 
+    <change-template why="CASE and NEXT VALUE may stand in ROW, where a star may stand too.">
+      <replacetoken><![CDATA[LOOKAHEAD({ allowRowValueStar() })]]></replacetoken>
+      <replacevalue><![CDATA[LOOKAHEAD({ allowRowValueStar() && getToken(1).kind == STAR })]]></replacevalue>
+    </change-template>
+
     <change-template why="A subquery in parentheses is a value wherever an expression is one.">
       <replacetoken><![CDATA[ExprContext.ACCEPT_NON_QUERY)]]></replacetoken>
       <replacevalue><![CDATA[ExprContext.ACCEPT_SUB_QUERY)]]></replacevalue>
