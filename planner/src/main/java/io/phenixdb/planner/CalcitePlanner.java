@@ -6,6 +6,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.graph.EntityStatement;
 import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
+import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.binder.value.TypingTrace;
 import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.cache.literal.TemplatePlan;
@@ -23,6 +24,7 @@ import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.FileReads;
@@ -49,6 +51,7 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
+import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogReads;
@@ -348,7 +351,42 @@ public final class CalcitePlanner implements StatementPlanner {
         sql,
         context,
         () -> PhenixParser.parseStatement(sql, casts::apply),
-        statement -> planFor(statement, context, sample));
+        statement ->
+            statement instanceof Statement && DialectComment.isIn(sql)
+                ? inStandardDialect(statement, context, sample)
+                : planFor(statement, context, sample));
+  }
+
+  private PlannedStatement inStandardDialect(
+      SqlNode statement, PlanningContext context, SampleValues sample) {
+    PlannedStatement planned = planFor(statement, context.withDialect(Dialect.STANDARD), sample);
+    return planned instanceof Command command ? inStandardDialect(command) : planned;
+  }
+
+  /**
+   * A command that brings the bindings of its texts, so that the session's dialect is not taken.
+   */
+  private Command inStandardDialect(Command command) {
+    return switch (command) {
+      case Command.ChangeCatalog _, Command.ChangeAndFill _ ->
+          new Command.Stages(
+              StatementTag.of(command),
+              List.of(now ->
+                  bind(command, now.withDialect(Dialect.STANDARD), ConstantTexts.UNCHANGED)));
+      case Command.Stages all ->
+          new Command.Stages(
+              all.tag(),
+              all.stages().stream()
+                  .<Function<PlanningContext, Command>>map(stage ->
+                      now -> inStandardDialect(stage.apply(now.withDialect(Dialect.STANDARD))))
+                  .toList());
+      case Command.InSteps all ->
+          new Command.InSteps(
+              all.tag(),
+              all.values(),
+              row -> all.steps().apply(row).stream().map(this::inStandardDialect).toList());
+      default -> command;
+    };
   }
 
   private PlannedStatement planFor(

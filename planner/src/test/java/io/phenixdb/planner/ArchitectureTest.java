@@ -94,7 +94,7 @@ class ArchitectureTest {
       }
     }
     assertEquals(
-        "AggregateCandidate FunctionPlanner GraphSyntax IndexedColumns InheritedAlteration",
+        "AggregateCandidate FunctionPlanner IndexedColumns InheritedAlteration",
         String.join(" ", others));
   }
 }

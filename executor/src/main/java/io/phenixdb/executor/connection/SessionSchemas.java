@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.setting.SearchPath;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -94,7 +95,8 @@ final class SessionSchemas {
   private void resolve() {
     existing = path.schemas(catalog.get(), role.current());
     String first = existing.isEmpty() ? path.fallback() : existing.getFirst();
-    preparer.setLaterSchemas(existing.stream().skip(1).toList());
+    preparer.setLaterSchemas(
+        path.names().isEmpty() ? PlanningContext.EMPTY_PATH : existing.stream().skip(1).toList());
     if (!first.equals(current)) {
       current = first;
       onChange.run();

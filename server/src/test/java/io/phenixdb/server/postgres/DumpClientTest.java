@@ -168,6 +168,58 @@ class DumpClientTest {
     assertTrue(psql(target, "DELETE FROM hen").contains("foreign key"));
   }
 
+  @Test
+  void restoredDefinitionsKeepTheirDialectAndTheirBuiltIns() throws Exception {
+    String probe = "reverse(CAST(x AS TEXT))";
+    source.run(
+        "SET catalog_names = standard",
+        "CREATE TABLE exam (id SERIAL PRIMARY KEY, x FLOAT8 CHECK (%s <> '0.02'), g TEXT GENERATED ALWAYS AS (%1$s) STORED, d TEXT DEFAULT CAST(CAST(3 AS FLOAT8) AS TEXT))"
+            .formatted(probe),
+        "CREATE UNIQUE INDEX once ON exam (d) WHERE " + probe + " = '0.01'",
+        "CREATE POLICY own ON exam USING (" + probe + " = '0.01')",
+        "ALTER TABLE exam ENABLE ROW LEVEL SECURITY",
+        "CREATE DOMAIN mark AS FLOAT8 CHECK (reverse(CAST(VALUE AS TEXT)) = '0.01')",
+        "CREATE FUNCTION shown(x FLOAT8) RETURNS TEXT RETURN " + probe,
+        "CREATE PROPERTY GRAPH exams VERTEX TABLES (exam PROPERTIES (" + probe + " AS p))",
+        "CREATE VIEW seen AS SELECT "
+            + probe
+            + " AS a, (ARRAY[public.reverse('ab')])[1] AS b, pg_catalog.reverse('cd') AS c, CAST('e' AS name) AS e, (SELECT COUNT(*) > 0 FROM pg_am) AS f, int4('7') AS h FROM exam",
+        "CREATE FUNCTION reverse(t TEXT) RETURNS TEXT IMMUTABLE RETURN 'mine'",
+        "CREATE FUNCTION int4(t TEXT) RETURNS INT RETURN 0",
+        "CREATE TYPE name AS ENUM ('mine')",
+        "CREATE TABLE pg_am (n INT)",
+        "CREATE VIEW later AS SELECT CAST(reverse('x') AS name) AS m");
+    String questions =
+        """
+        INSERT INTO exam (x) VALUES (10), (30) RETURNING g, d;
+        INSERT INTO exam (x) VALUES (10);
+        INSERT INTO exam (x) VALUES (20);
+        SELECT *, shown(10), CAST(10 AS mark) FROM seen, later ORDER BY 1;
+        SELECT p FROM GRAPH_TABLE (exams MATCH (n) COLUMNS (n.p)) ORDER BY 1;
+        CREATE USER me SUPERUSER PASSWORD 'my own password';
+        CREATE ROLE tenant;
+        GRANT SELECT ON exam TO tenant;
+        SET ROLE tenant;
+        SELECT 'visible', x FROM exam;
+        """;
+    String ownDump =
+        programs(source)
+            .run(
+                "SELECT statement || ';' FROM sys.dump WHERE rows_query IS NULL ORDER BY step",
+                "psql",
+                "-XAt");
+    assertEquals("", psql(target, dump(source)));
+    String answers = programs(source).run(questions, "psql", "-XAt");
+    assertTrue(
+        answers.contains("0.01|ba|dc|e|t|7|mine|0.01|10") && answers.contains("visible|10"),
+        answers);
+    assertEquals(answers, programs(target).run(questions, "psql", "-XAt"));
+    try (RunningServer third = RunningServer.start()) {
+      assertEquals("", psql(third, "SET catalog_names = standard;" + ownDump));
+      assertEquals(answers, programs(third).run(questions, "psql", "-XAt"));
+    }
+  }
+
   private static String resource(String name) throws IOException {
     try (InputStream in = DumpClientTest.class.getResourceAsStream("/dump/" + name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

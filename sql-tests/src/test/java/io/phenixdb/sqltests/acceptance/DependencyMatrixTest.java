@@ -45,6 +45,20 @@ class DependencyMatrixTest {
   /** All cells run with {@code -Dphenix.test.scale}. */
   private static final int STRIDE = Integer.getInteger("phenix.test.scale", 1) > 1 ? 1 : 3;
 
+  /**
+   * PostgreSQL refuses a new type for a column that these read. Release 7e9813f1 allowed it under
+   * each of them, so it must keep working: they are bound again.
+   */
+  private static final Set<String> FOLLOW_NEW_TYPES =
+      Set.of(
+          "view",
+          "materialized view",
+          "policy",
+          "trigger",
+          "function body",
+          "graph",
+          "tier policy");
+
   @TempDir Path folder;
   private final Map<Cell, List<String>> expected = new LinkedHashMap<>();
   private final List<String> differences = new ArrayList<>();
@@ -100,11 +114,10 @@ class DependencyMatrixTest {
       return;
     }
     String wanted = run(postgres, cell.action(), true);
-    // PostgreSQL refuses a new type for a column that these read. Here they are bound again.
     boolean follows =
         wanted.startsWith("!0A000")
-            && !Set.of("generated column", "continuous aggregate")
-                .contains(cell.dependent().name());
+            && cell.change().endsWith("TYPE SMALLINT")
+            && FOLLOW_NEW_TYPES.contains(cell.dependent().name());
     expect(cell, "change", follows ? "" : wanted, run(phenix, cell.action(), true));
     expected.put(
         cell, List.of(run(postgres, cell.probe(true), false), run(postgres, cell.drop(), false)));

@@ -8,10 +8,12 @@ import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.planner.printer.postgres.PostgresText;
+import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
@@ -36,6 +38,7 @@ final class FunctionCalls implements CatalogCalls {
   private final TypeNames types;
   private final ObjectNames names;
   private final SessionNaming naming;
+  private final DumpDialects dialects;
   private final FunctionTexts functions;
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
@@ -66,6 +69,7 @@ final class FunctionCalls implements CatalogCalls {
     this.types = new TypeNames(objects, schemas);
     this.names = new ObjectNames(objects, schemas, types);
     this.functions = new FunctionTexts(schemas, types);
+    this.dialects = new DumpDialects(objects.catalog(), schemas.forDump());
     this.naming = new SessionNaming(objects, schemas);
     this.privileges = new PrivilegeCalls(objects, names, context.user());
   }
@@ -83,12 +87,19 @@ final class FunctionCalls implements CatalogCalls {
         Relation view = names.relation(present(first));
         // A width in place of the flag means a pretty text too.
         boolean pretty = arguments.length > 1 && !Boolean.FALSE.equals(arguments[1]);
-        yield view == null ? null : DefinitionTexts.view(view, objects, pretty, naming);
+        yield view != null
+                && DefinitionTexts.view(view, objects, pretty, naming) instanceof String query
+            ? dialects.of(view.oid(), text -> text.kind().isView()) + query
+            : null;
       }
       case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
       case PG_GET_RULEDEF -> rule((Long) present(first));
 
-      case PG_GET_EXPR -> PostgresText.expression((String) present(first), naming);
+      case PG_GET_EXPR ->
+          (arguments[1] instanceof Long oid
+                  ? dialects.ofExpression(oid, (String) present(first))
+                  : "")
+              + PostgresText.expression((String) present(first), naming);
       case PG_GET_TRIGGERDEF -> trigger((Long) first);
       case PG_GET_FUNCTIONDEF,
           PG_GET_FUNCTION_SQLBODY,
@@ -225,7 +236,10 @@ final class FunctionCalls implements CatalogCalls {
 
   private @Nullable String constraint(@Nullable Long oid, boolean pretty) {
     TableConstraint constraint = oid == null ? null : objects.constraint(oid);
-    return constraint == null ? null : DefinitionTexts.constraint(constraint, pretty, naming);
+    return constraint == null
+        ? null
+        : DialectComment.insert(
+            dialects.of(constraint), DefinitionTexts.constraint(constraint, pretty, naming));
   }
 
   private @Nullable String index(@Nullable Relation relation, @Nullable Object[] arguments) {
@@ -241,7 +255,9 @@ final class FunctionCalls implements CatalogCalls {
           ? ""
           : DefinitionTexts.key(keys.get(column - 1), naming);
     }
-    return DefinitionTexts.index(index, isTrue(arguments, 2) ? names::text : schemas::full, naming);
+    return DialectComment.insert(
+        dialects.of(index),
+        DefinitionTexts.index(index, isTrue(arguments, 2) ? names::text : schemas::full, naming));
   }
 
   private @Nullable String rule(long oid) {
@@ -255,7 +271,11 @@ final class FunctionCalls implements CatalogCalls {
     return oid != null
             && objects.catalog().trigger(oid - ObjectIds.FIRST_OWN)
                 instanceof TriggerDefinition trigger
-        ? functions.definition(trigger, objects)
+        ? DialectComment.insert(
+            dialects.of(
+                ObjectIds.of(trigger.tableId()),
+                text -> text.kind() == StoredText.Kind.TRIGGER && text.partId() == trigger.id()),
+            functions.definition(trigger, objects))
         : null;
   }
 
@@ -269,7 +289,10 @@ final class FunctionCalls implements CatalogCalls {
       case PG_GET_FUNCTION_SQLBODY ->
           function.traits().standardBody() ? RoutineText.standardBody(function) : null;
       case PG_GET_FUNCTION_RESULT -> functions.result(function);
-      default -> functions.arguments(function, wanted == CatalogFunction.PG_GET_FUNCTION_ARGUMENTS);
+      case PG_GET_FUNCTION_ARGUMENTS ->
+          dialects.of(oid, text -> text.kind() != StoredText.Kind.SIGNATURE)
+              + functions.arguments(function, true);
+      default -> functions.arguments(function, false);
     };
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -14,7 +16,8 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
         written.schema().isEmpty()
             ? new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name())
             : written;
-    if (written.schema().isEmpty() && !exists(name)) {
+    if (written.schema().isEmpty()
+        && (!exists(name) || PostgresType.named(written.name()) != null)) {
       return List.of(written.name());
     }
     return schemas.isVisible(name, this::exists)
@@ -25,6 +28,10 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
   @Override
   public List<String> functionParts(QualifiedName written) {
     Catalog catalog = objects.catalog();
+    // A stored text gives a user's function its schema if a built-in one has that name.
+    if (!catalog.hasFunction(written) && BuiltInNames.contains(written.name())) {
+      return List.of(written.name());
+    }
     QualifiedName name =
         catalog.hasFunction(written)
             ? written

@@ -2,6 +2,8 @@ package io.phenixdb.planner.catalog.context;
 
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogReads;
@@ -9,6 +11,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -74,6 +77,12 @@ public record PlanningContext(
   /** What the names of schemas for temporary tables begin with; the session's number follows. */
   public static final String TEMPORARY_SCHEMA_PREFIX = Catalog.TEMPORARY_SCHEMA_PREFIX;
 
+  /**
+   * The later schemas of an empty search path, with which dumps are restored. The default schema is
+   * still searched, but after the built-in objects.
+   */
+  public static final List<String> EMPTY_PATH = List.of("");
+
   /** A context with rewrites and without temporary tables. */
   public PlanningContext(
       Catalog catalog,
@@ -124,6 +133,9 @@ public record PlanningContext(
    */
   public <T> @Nullable T find(List<String> names, Function<QualifiedName, @Nullable T> lookup) {
     T found = lookUp(names, lookup);
+    if (prefersBuiltIns(names) && hasBuiltInName(found)) {
+      return null;
+    }
     // The overload of a function is chosen later.
     if (resolution.recorder() != null
         && !(found instanceof FunctionDefinition)
@@ -131,6 +143,23 @@ public record PlanningContext(
       resolution.recorder().use(used);
     }
     return found;
+  }
+
+  /** Whether a name means the built-in object even if a user has created one of that name. */
+  public boolean prefersBuiltIns(List<String> names) {
+    return names.size() == 1 && definition == null && laterSchemas.equals(EMPTY_PATH);
+  }
+
+  /** Whether a user's type or relation has the name of one in pg_catalog. */
+  public static boolean hasBuiltInName(@Nullable Object object) {
+    return switch (object) {
+      case TypeDefinition type -> PostgresType.named(type.name().name()) != null;
+      case FunctionDefinition _ -> false;
+      case SchemaMember relation ->
+          SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, relation.name().name())
+              != null;
+      case null, default -> false;
+    };
   }
 
   private boolean isBoundToBuiltIn(String name) {
@@ -182,7 +211,10 @@ public record PlanningContext(
   /** The type of a name that users have defined, or null; the default schema's is always found. */
   public @Nullable TypeDefinition findType(List<String> names) {
     TypeDefinition type = find(names, catalog::type);
-    return type == null && names.size() == 1 && !isBoundToBuiltIn(names.getFirst())
+    return type == null
+            && names.size() == 1
+            && !isBoundToBuiltIn(names.getFirst())
+            && !prefersBuiltIns(names)
         ? find(List.of(Catalog.DEFAULT_SCHEMA, names.getFirst()), catalog::type)
         : type;
   }

@@ -31,8 +31,8 @@ public final class UserFunctionNames {
 
   /**
    * The user-defined functions that a node may call, all of one schema and name. In a statement
-   * they hide the built-in function of their name. In a stored definition they do so only if they
-   * are older than the definition.
+   * they hide the built-in function of their name, unless the search path is empty. In a stored
+   * definition they do so only if they are older than the definition.
    */
   public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
     if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
@@ -42,6 +42,9 @@ public final class UserFunctionNames {
     List<String> names = name == null ? List.of(nameOf(function)) : name.names;
     if (context.resolution().binding() instanceof Binding binding) {
       return bound(names, binding, context);
+    }
+    if (context.prefersBuiltIns(names) && BuiltInNames.contains(names.getFirst())) {
+      return List.of();
     }
     List<FunctionDefinition> found = named(names, context);
     DefinitionScope definition = context.definition();

@@ -40,11 +40,17 @@ public final class BuiltInNames {
           .map(name -> name.toLowerCase(Locale.ROOT))
           .collect(Collectors.toUnmodifiableSet());
 
+  /** The types whose names are called to cast a value. */
+  private static final Set<String> CASTS =
+      Set.of(
+          "name oid regclass regtype text bool int2 int4 int8 float4 float8 tsvector".split(" "));
+
   private BuiltInNames() {}
 
   /** Whether a built-in function has this name, in any case. */
   public static boolean contains(String name) {
-    return NAMES.contains(name.toLowerCase(Locale.ROOT));
+    String folded = name.toLowerCase(Locale.ROOT);
+    return NAMES.contains(folded) || CASTS.contains(folded);
   }
 
   /** All of them in lower case. */

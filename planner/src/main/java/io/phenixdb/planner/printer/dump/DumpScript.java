@@ -3,6 +3,8 @@ package io.phenixdb.planner.printer.dump;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
@@ -16,6 +18,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Lineage;
@@ -62,12 +65,27 @@ public final class DumpScript {
   private final DdlText text;
   private final List<TableDefinition> tables;
   private final List<DumpStep> steps = new ArrayList<>();
-  private String schema = "";
+
+  /** The current schema; empty for an empty search path, and null at first. */
+  private @Nullable String schema;
+
+  /** Whether the default schema has an object with the name of a built-in one. */
+  private final boolean hidesBuiltIns;
 
   private DumpScript(Catalog catalog, DumpState state) {
     this.catalog = catalog;
     this.state = state;
     this.text = new DdlText(catalog);
+    this.hidesBuiltIns =
+        Stream.concat(
+                StoredTexts.owners(catalog).stream()
+                    .flatMap(id -> Stream.ofNullable(SchemaMember.of(catalog, id))),
+                catalog.sequences().values().stream())
+            .filter(each -> each.name().schema().equals(Catalog.DEFAULT_SCHEMA))
+            .anyMatch(each ->
+                each instanceof FunctionDefinition
+                    ? BuiltInNames.contains(each.name().name())
+                    : PlanningContext.hasBuiltInName(each));
     this.tables = permanent(catalog.tables());
   }
 
@@ -96,7 +114,7 @@ public final class DumpScript {
   }
 
   private void add(String statement) {
-    use(Catalog.DEFAULT_SCHEMA);
+    use(usualSchema());
     steps.add(DumpStep.of(statement));
   }
 
@@ -115,23 +133,31 @@ public final class DumpScript {
     use(
         texts.stream().anyMatch(each -> catalog.binding(each.ownerId(), each.sql()) == null)
             ? object.name().schema()
-            : Catalog.DEFAULT_SCHEMA);
+            : usualSchema());
     boolean postgres =
         !texts.isEmpty()
             && catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
                 instanceof Binding binding
             && binding.dialect() == Dialect.POSTGRESQL;
     (postgres
-            ? Stream.of("SET catalog_names = postgresql", statement, "RESET catalog_names")
+            ? Stream.of("SET catalog_names = postgresql", statement, "SET catalog_names = standard")
             : Stream.of(statement))
         .map(DumpStep::of)
         .forEach(steps::add);
   }
 
+  private String usualSchema() {
+    return hidesBuiltIns ? "" : Catalog.DEFAULT_SCHEMA;
+  }
+
   private void use(String wanted) {
-    if (!schema.equals(wanted)) {
+    if (!wanted.equals(schema)) {
       schema = wanted;
-      steps.add(DumpStep.of("SET SCHEMA " + Identifiers.text(wanted)));
+      steps.add(
+          DumpStep.of(
+              wanted.isEmpty()
+                  ? "SET search_path = ''"
+                  : "SET SCHEMA " + Identifiers.text(wanted)));
     }
   }
 

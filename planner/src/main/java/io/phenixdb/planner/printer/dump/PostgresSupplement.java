@@ -2,11 +2,13 @@ package io.phenixdb.planner.printer.dump;
 
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
+import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -17,6 +19,7 @@ import io.phenixdb.storage.index.vector.Distance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +77,7 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
     DdlText text = new DdlText(catalog);
     List<String> all = new ArrayList<>(statements.period());
     if (table.continuous() != null) {
-      all.add(statements.materialization(state));
+      all.add(marked(statements.materialization(state), List.of(table.id())));
     }
     if (table.versioning() instanceof SystemVersioning versioning && !declaresTimes(versioning)) {
       all.add(statements.alter("ADD SYSTEM VERSIONING" + DdlText.ages(versioning)));
@@ -91,13 +94,30 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
             statements.tierPolicies().stream()
                 .anyMatch(policy -> policy.target().equals(tier.place())))
         .forEach(tier -> all.add(DdlText.of(tier)));
-    all.addAll(statements.tiering());
+    statements.tiering().forEach(statement -> all.add(marked(statement, List.of(table.id()))));
     List<PropertyGraphDefinition> graphs =
         catalog.graphs().values().stream().filter(graph -> tableOf(graph) == table.id()).toList();
-    graphs.forEach(graph -> all.add(text.of(graph)));
+    graphs.forEach(graph -> all.add(marked(text.of(graph), graph.tableIds())));
     return Stream.concat(
             omissions(graphs).stream().map(DumpStep::warning), all.stream().map(DumpStep::of))
         .toList();
+  }
+
+  private String marked(String statement, List<Long> tableIds) {
+    Set<StoredText.Kind> kinds =
+        Set.of(
+            StoredText.Kind.CONTINUOUS_AGGREGATE,
+            StoredText.Kind.TIER_POLICY,
+            StoredText.Kind.PROPERTY);
+    for (long id : tableIds) {
+      String comment =
+          DialectComment.of(
+              catalog, id, text -> kinds.contains(text.kind()) && statement.contains(text.sql()));
+      if (!comment.isEmpty()) {
+        return DialectComment.insert(comment, statement);
+      }
+    }
+    return statement;
   }
 
   private boolean declaresTimes(SystemVersioning versioning) {

@@ -2,6 +2,9 @@ package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
@@ -14,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
@@ -103,6 +107,8 @@ final class ExplicitText extends NameWriter {
     namesColumns = outer;
     if (names.calls.get(call.getOperator()) instanceof ResolvedNames.Overload overload) {
       overload.casts().forEach((index, type) -> cast(copy, index, type));
+    } else if (isBuiltInWithUserSchema(call)) {
+      return UserFunctionNames.renamed(copy, List.of(call.getOperator().getName()));
     } else if (namesColumns && copy instanceof SqlSelect select) {
       select.setSelectList(
           Trees.list(select.getSelectList().stream().flatMap(this::expanded).toList()));
@@ -118,6 +124,16 @@ final class ExplicitText extends NameWriter {
           copy.operand(0), call.<SqlIdentifier>operand(1).getSimple(), function.columns());
     }
     return copy;
+  }
+
+  /** Any schema may qualify a built-in function, and may get a function of that name later. */
+  private boolean isBuiltInWithUserSchema(SqlCall call) {
+    return call.getOperator() instanceof SqlFunction function
+        && function.getSqlIdentifier() instanceof SqlIdentifier name
+        && name.names.size() == 2
+        && !SystemTableDefinitions.isSystemSchema(name.names.getFirst())
+        && BuiltInNames.contains(function.getName())
+        && UserFunctionNames.find(call, source.context()) == null;
   }
 
   private static void cast(SqlCall call, int index, DataType type) {

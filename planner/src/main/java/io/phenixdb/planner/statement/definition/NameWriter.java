@@ -6,6 +6,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
@@ -87,6 +88,7 @@ class NameWriter extends CopyingShuttle {
                     || kind == Kind.PARTITION_KEY))
             || (kind == Kind.BODY
                 && (object instanceof TableDefinition || object instanceof ViewDefinition))
+            || PlanningContext.hasBuiltInName(object)
             || (object instanceof FunctionDefinition && BuiltInNames.contains(name.name()));
     if (!full && written.size() == 1) {
       return List.of(name.name());

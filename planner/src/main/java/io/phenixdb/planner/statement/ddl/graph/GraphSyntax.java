@@ -10,7 +10,7 @@ import io.phenixdb.parser.graph.EndPoint;
 import io.phenixdb.parser.graph.LabelClause;
 import io.phenixdb.parser.graph.VertexTable;
 import io.phenixdb.parser.tree.OptionEntry;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
@@ -81,7 +81,8 @@ record GraphSyntax(PropertyGraphDefinition graph, Catalog catalog) {
 
   private SqlNode property(long tableId, Property property) {
     String sql = property.expressionSql();
-    SqlNode value = sql == null ? column(tableId, property.column()) : StoredSql.expression(sql);
+    SqlNode value =
+        sql == null ? column(tableId, property.column()) : StoredExpression.of(tableId, sql);
     return as(value, property.name());
   }
 
