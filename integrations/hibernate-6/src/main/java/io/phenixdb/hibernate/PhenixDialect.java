@@ -133,10 +133,16 @@ public class PhenixDialect extends PostgreSQLDialect {
   }
 
   @Override
+  public String transformSelectString(String select) {
+    return VersionChecks.locking(select);
+  }
+
+  @Override
   public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
     return (exception, message, sql) ->
         switch (String.valueOf(exception.getSQLState())) {
-          case "40001" -> new LockAcquisitionException(message, exception, sql);
+          case "40001" -> VersionChecks.conflict(exception, message, sql);
+          case "40P01" -> new LockAcquisitionException(message, exception, sql);
           case "55P03" -> new PessimisticLockException(message, exception, sql);
           case "23505" ->
               new ConstraintViolationException(

@@ -14,14 +14,9 @@ import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
 import org.hibernate.dialect.NullOrdering;
-import org.hibernate.dialect.RowLockStrategy;
 import org.hibernate.dialect.TimeZoneSupport;
-import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
-import org.hibernate.dialect.lock.PessimisticLockStyle;
-import org.hibernate.dialect.lock.internal.LockingSupportParameterized;
 import org.hibernate.dialect.lock.spi.LockingSupport;
-import org.hibernate.dialect.lock.spi.OuterJoinLockingType;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
 import org.hibernate.dialect.sequence.SequenceSupport;
@@ -69,18 +64,7 @@ public class PhenixDialect extends Dialect {
   private static final Pattern CONSTRAINT =
       Pattern.compile("(?:check constraint|(?:primary|unique|foreign) key) ([^)\\s]+)");
 
-  /**
-   * A row is locked as if it was updated; that holds for the table that a query names. A query has
-   * NOWAIT and SKIP LOCKED, but no timeout of its own: lock_timeout is the session's.
-   */
-  private static final LockingSupport LOCKING =
-      new LockingSupportParameterized(
-          PessimisticLockStyle.CLAUSE,
-          RowLockStrategy.NONE,
-          false,
-          true,
-          true,
-          OuterJoinLockingType.UNSUPPORTED);
+  private static final LockingSupport LOCKING = new PhenixLocking();
 
   public PhenixDialect() {
     super(FIRST);
@@ -156,44 +140,7 @@ public class PhenixDialect extends Dialect {
   @Override
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
-    CommonFunctionFactory functions = new CommonFunctionFactory(contributions);
-    functions.pi();
-    functions.log10();
-    functions.radians();
-    functions.degrees();
-    functions.cbrt();
-    functions.initcap();
-    functions.reverse();
-    functions.repeat();
-    functions.translate();
-    functions.ascii();
-    functions.octetLength();
-    functions.position();
-    functions.locate_positionSubstring();
-    functions.trim1();
-    functions.concat_pipeOperator();
-    functions.lastDay();
-    functions.dateTrunc();
-    functions.trunc_dateTrunc();
-    functions.everyAny_boolAndOr();
-    functions.median();
-    functions.stddevPopSamp();
-    functions.varPopSamp();
-    functions.covarPopSamp();
-    functions.corr();
-    functions.regrLinearRegressionAggregates();
-    functions.windowFunctions();
-    functions.listagg(null);
-    functions.inverseDistributionOrderedSetAggregates();
-    functions.array();
-    functions.arrayAggregate();
-    functions.arrayLength_cardinality();
-    functions.jsonValue_no_passing();
-    functions.jsonQuery_no_passing();
-    functions.jsonExists_no_passing();
-    functions.jsonObject();
-    functions.jsonArray();
-    functions.regexpLike();
+    HqlFunctions.register(contributions);
     VectorFunctions.register(contributions);
   }
 
@@ -250,6 +197,36 @@ public class PhenixDialect extends Dialect {
     return " for share" + waiting(timeout);
   }
 
+  @Override
+  public String getWriteLockString(int timeoutMillis) {
+    return getWriteLockString(Timeout.milliseconds(timeoutMillis));
+  }
+
+  @Override
+  public String getReadLockString(int timeoutMillis) {
+    return getReadLockString(Timeout.milliseconds(timeoutMillis));
+  }
+
+  @Override
+  public String getForUpdateNowaitString() {
+    return getWriteLockString(Timeouts.NO_WAIT);
+  }
+
+  @Override
+  public String getForUpdateSkipLockedString() {
+    return getWriteLockString(Timeouts.SKIP_LOCKED);
+  }
+
+  @Override
+  public String getForUpdateNowaitString(String aliases) {
+    return getForUpdateNowaitString();
+  }
+
+  @Override
+  public String getForUpdateSkipLockedString(String aliases) {
+    return getForUpdateSkipLockedString();
+  }
+
   private static String waiting(Timeout timeout) {
     return switch (timeout.milliseconds()) {
       case Timeouts.NO_WAIT_MILLI -> " nowait";
@@ -271,6 +248,21 @@ public class PhenixDialect extends Dialect {
   @Override
   public void appendBooleanValueString(SqlAppender appender, boolean value) {
     appender.appendSql(value);
+  }
+
+  @Override
+  public boolean supportsCurrentTimestampSelection() {
+    return true;
+  }
+
+  @Override
+  public boolean isCurrentTimestampSelectStringCallable() {
+    return false;
+  }
+
+  @Override
+  public String getCurrentTimestampSelectString() {
+    return "select current_timestamp";
   }
 
   @Override
@@ -337,9 +329,14 @@ public class PhenixDialect extends Dialect {
     if (unit == null) {
       return "(?3-?2)";
     }
+    // The difference of two dates is a number of days.
+    String seconds =
+        from == TemporalType.DATE && to == TemporalType.DATE
+            ? "(cast(?3-?2 as bigint)*86400)"
+            : "extract(epoch from ?3-?2)";
     return switch (unit) {
-      case NATIVE -> "extract(epoch from ?3-?2)";
-      case NANOSECOND -> "(extract(epoch from ?3-?2)*1e9)";
+      case NATIVE -> seconds;
+      case NANOSECOND -> "(" + seconds + "*1e9)";
       default -> "timestampdiff(" + unit + ",?2,?3)";
     };
   }
@@ -355,10 +352,16 @@ public class PhenixDialect extends Dialect {
   }
 
   @Override
+  public String transformSelectString(String select) {
+    return VersionChecks.locking(select);
+  }
+
+  @Override
   public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
     return (exception, message, sql) ->
         switch (String.valueOf(exception.getSQLState())) {
-          case "40001" -> new LockAcquisitionException(message, exception, sql);
+          case "40001" -> VersionChecks.conflict(exception, message, sql);
+          case "40P01" -> new LockAcquisitionException(message, exception, sql);
           case "55P03" -> new PessimisticLockException(message, exception, sql);
           case "23505" -> violation(exception, message, sql, ConstraintKind.UNIQUE);
           case "23502" -> violation(exception, message, sql, ConstraintKind.NOT_NULL);

@@ -55,6 +55,9 @@ class QueryTest {
     try (InputStream file =
         Objects.requireNonNull(QueryTest.class.getResourceAsStream("/queries.txt"))) {
       for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
+        if (line.equals("# Hibernate 7 only") && Sessions.isHibernate6()) {
+          break;
+        }
         String[] parts = line.split(" =>", 2);
         if (!line.startsWith("#")) {
           tests.add(

@@ -23,11 +23,16 @@ final class Sessions {
             .applySetting("jakarta.persistence.jdbc.url", database.url())
             .applySetting("hibernate.hbm2ddl.halt_on_error", true)
             .applySetting("hibernate.jdbc.batch_size", 20)
+            .applySetting("hibernate.query.hql.json_functions_enabled", true)
             .applySettings(settings)
             .build();
     return new MetadataSources(registry)
         .addAnnotatedClasses(entities)
         .buildMetadata()
         .buildSessionFactory();
+  }
+
+  static boolean isHibernate6() {
+    return org.hibernate.Version.getVersionString().startsWith("6.");
   }
 }
