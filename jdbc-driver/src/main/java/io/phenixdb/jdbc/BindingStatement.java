@@ -2,6 +2,7 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Prepared;
+import io.phenixdb.jdbc.value.PostgresObjects;
 import io.phenixdb.jdbc.value.TargetTypes;
 import java.io.InputStream;
 import java.io.Reader;
@@ -20,6 +21,8 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
+import java.time.OffsetTime;
 import java.util.Calendar;
 import org.apache.calcite.avatica.AvaticaParameter;
 import org.apache.calcite.avatica.AvaticaPreparedStatement;
@@ -65,7 +68,8 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   private void bindObject(int index, @Nullable Object value, @Nullable Calendar calendar)
       throws SQLException {
     checkOpen();
-    values.setObject(index, value, calendar);
+    values.setObject(
+        index, owner.mode().isPostgres() ? PostgresObjects.parameter(value) : value, calendar);
   }
 
   @Override
@@ -179,6 +183,13 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setObject(int index, @Nullable Object value, int sqlType) throws SQLException {
+    if (sqlType == Types.TIME
+        && owner.mode().isPostgres()
+        && (value instanceof java.util.Date || value instanceof OffsetTime)) {
+      // PostgreSQL's driver keeps the offset, since TIME also stands for timetz.
+      setObject(index, value instanceof java.util.Date moment ? new Time(moment.getTime()) : value);
+      return;
+    }
     setObject(index, TargetTypes.convert(value, sqlType, owner.foreignCalendar()));
   }
 

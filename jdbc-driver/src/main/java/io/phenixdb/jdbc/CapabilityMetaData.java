@@ -1,7 +1,6 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 import java.sql.SQLException;
@@ -174,7 +173,7 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
 
   @Override
   public boolean supportsStoredFunctionsUsingCallSyntax() {
-    return false;
+    return true;
   }
 
   @Override
@@ -184,7 +183,7 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
 
   @Override
   public boolean supportsSchemasInProcedureCalls() {
-    return false;
+    return true;
   }
 
   @Override
@@ -328,8 +327,8 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
   }
 
   @Override
-  public int getDefaultTransactionIsolation() {
-    return Connection.TRANSACTION_REPEATABLE_READ;
+  public boolean supportsStoredProcedures() {
+    return true;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.SqlTimes;
+import io.phenixdb.jdbc.value.TypedText;
 import io.phenixdb.jdbc.value.ValueKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Calendar;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +69,17 @@ final class ParameterValues {
   /** The values as they are now; a copy. */
   List<@Nullable Object> snapshot() throws SQLException {
     return java.util.Arrays.asList(bound().clone());
+  }
+
+  /** The values that are set, by their indexes from 1. */
+  Map<Integer, @Nullable Object> byIndex() {
+    Map<Integer, @Nullable Object> set = new HashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      if (values[i] != UNBOUND) {
+        set.put(i + 1, values[i]);
+      }
+    }
+    return set;
   }
 
   /** The values themselves, not to be kept or changed. */
@@ -122,11 +136,16 @@ final class ParameterValues {
         || value instanceof LocalDateTime
         || value instanceof OffsetDateTime
         || value instanceof Period
-        || value instanceof Duration) {
+        || value instanceof Duration
+        || value instanceof TypedText) {
       return value;
     }
     if (value instanceof java.util.Date date) {
-      return normalizeDate(date, type.kind(), calendar);
+      return type.typeName().equals("timetz")
+          ? DateTimeFormatter.ISO_OFFSET_TIME.format(
+              SqlTimes.toLocalDateTime(date, calendar)
+                  .atOffset(SqlTimes.offset(date.getTime(), calendar)))
+          : normalizeDate(date, type.kind(), calendar);
     }
     if (value instanceof byte[] bytes) {
       return bytes.clone();

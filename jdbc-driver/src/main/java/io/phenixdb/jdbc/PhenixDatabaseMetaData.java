@@ -1,15 +1,19 @@
 package io.phenixdb.jdbc;
 
+import io.phenixdb.jdbc.metadata.DefaultSchema;
 import io.phenixdb.jdbc.metadata.EmptyMetadata;
 import io.phenixdb.jdbc.metadata.MetadataTable;
+import io.phenixdb.jdbc.metadata.PgCatalogQueries;
+import io.phenixdb.jdbc.metadata.RoutineCatalog;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
-import io.phenixdb.jdbc.spi.Execution;
+import io.phenixdb.jdbc.metadata.TypeCatalog;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.value.MemoryCursor;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -63,13 +67,36 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return known;
   }
 
-  private ResultSet show(MetadataTable table) throws SQLException {
-    return new PhenixResultSet(
-        connection,
-        null,
-        table.columns().signature("", List.of()),
-        new Execution.Rows(
-            table.columns(), new MemoryCursor(table.columns().types(), table.rows())));
+  private PgCatalogQueries pgCatalog() {
+    return new PgCatalogQueries(connection::query);
+  }
+
+  private DefaultSchema schemas() {
+    return new DefaultSchema(pgCatalog(), connection.mode().isPostgres());
+  }
+
+  private TypeCatalog types() throws SQLException {
+    return new TypeCatalog(catalog(), pgCatalog(), connection.reportedTypes());
+  }
+
+  private RoutineCatalog routines() throws SQLException {
+    return new RoutineCatalog(catalog(), pgCatalog(), types());
+  }
+
+  private ResultSet show(MetadataTable table) {
+    return PhenixResultSet.of(
+        connection, table.columns(), new MemoryCursor(table.columns().types(), table.rows()));
+  }
+
+  @Override
+  public int getDefaultTransactionIsolation() {
+    return Objects.requireNonNullElse(
+        connection.mode().isolation(), Connection.TRANSACTION_REPEATABLE_READ);
+  }
+
+  @Override
+  public boolean supportsMultipleResultSets() {
+    return connection.mode().multiQueries();
   }
 
   @Override
@@ -85,7 +112,11 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
   @Override
   public ResultSet getSchemas(@Nullable String inCatalog, @Nullable String schema)
       throws SQLException {
-    return show(catalog().schemas(inCatalog, schema));
+    MetadataTable found = catalog().schemas(inCatalog, schema);
+    return show(
+        found.rows().isEmpty()
+            ? schemas().named(schema, stored -> catalog().schemas(inCatalog, stored))
+            : found);
   }
 
   @Override
@@ -100,7 +131,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String table,
       String @Nullable [] types)
       throws SQLException {
-    return show(catalog().tables(inCatalog, schema, table, types));
+    return show(
+        schemas().matching(schema, stored -> catalog().tables(inCatalog, stored, table, types)));
   }
 
   @Override
@@ -110,28 +142,37 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String table,
       @Nullable String column)
       throws SQLException {
-    return show(catalog().columns(inCatalog, schema, table, column));
+    return show(
+        schemas().matching(schema, stored -> types().columns(inCatalog, stored, table, column)));
   }
 
   @Override
   public ResultSet getPrimaryKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(catalog().primaryKeys(inCatalog, schema, table));
+    return show(schemas().named(schema, stored -> catalog().primaryKeys(inCatalog, stored, table)));
   }
 
   @Override
   public ResultSet getImportedKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(catalog().foreignKeys(inCatalog, null, null, schema, table, true));
+    return show(
+        schemas()
+            .named(
+                schema,
+                stored -> catalog().foreignKeys(inCatalog, null, null, stored, table, true)));
   }
 
   @Override
   public ResultSet getExportedKeys(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
-    return show(catalog().foreignKeys(inCatalog, schema, table, null, null, false));
+    return show(
+        schemas()
+            .named(
+                schema,
+                stored -> catalog().foreignKeys(inCatalog, stored, table, null, null, false)));
   }
 
   @Override
@@ -144,14 +185,22 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String foreignTable)
       throws SQLException {
     return show(
-        catalog()
-            .foreignKeys(
-                parentCatalog == null ? foreignCatalog : parentCatalog,
+        schemas()
+            .named(
                 parentSchema,
-                parentTable,
-                foreignSchema,
-                foreignTable,
-                false));
+                parent ->
+                    schemas()
+                        .named(
+                            foreignSchema,
+                            foreign ->
+                                catalog()
+                                    .foreignKeys(
+                                        parentCatalog == null ? foreignCatalog : parentCatalog,
+                                        parent,
+                                        parentTable,
+                                        foreign,
+                                        foreignTable,
+                                        false))));
   }
 
   @Override
@@ -162,7 +211,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       boolean unique,
       boolean approximate)
       throws SQLException {
-    return show(catalog().indexes(inCatalog, schema, table, unique));
+    return show(
+        schemas().named(schema, stored -> catalog().indexes(inCatalog, stored, table, unique)));
   }
 
   @Override
@@ -173,26 +223,29 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       int scope,
       boolean nullable)
       throws SQLException {
-    return show(catalog().bestRowIdentifier(inCatalog, schema, table));
+    return show(
+        schemas().named(schema, stored -> catalog().bestRowIdentifier(inCatalog, stored, table)));
   }
 
   @Override
   public ResultSet getTypeInfo() throws SQLException {
-    return show(catalog().typeInfo());
+    return show(types().typeInfo());
   }
 
   @Override
   public ResultSet getFunctions(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String function)
       throws SQLException {
-    return show(catalog().functions(inCatalog, schema, function));
+    return show(
+        schemas().matching(schema, stored -> routines().functions(inCatalog, stored, function)));
   }
 
   @Override
   public ResultSet getProcedures(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String object)
       throws SQLException {
-    return show(EmptyMetadata.procedures());
+    return show(
+        schemas().matching(schema, stored -> routines().procedures(inCatalog, stored, object)));
   }
 
   @Override
@@ -202,7 +255,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String object,
       @Nullable String part)
       throws SQLException {
-    return show(EmptyMetadata.procedureColumns());
+    return show(
+        schemas()
+            .matching(
+                schema, stored -> routines().procedureColumns(inCatalog, stored, object, part)));
   }
 
   @Override
@@ -212,7 +268,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String object,
       @Nullable String part)
       throws SQLException {
-    return show(EmptyMetadata.functionColumns());
+    return show(
+        schemas()
+            .matching(
+                schema, stored -> routines().functionColumns(inCatalog, stored, object, part)));
   }
 
   @Override
@@ -222,14 +281,17 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String object,
       @Nullable String part)
       throws SQLException {
-    return show(catalog().columnPrivileges(inCatalog, schema, object, part));
+    return show(
+        schemas()
+            .named(schema, stored -> catalog().columnPrivileges(inCatalog, stored, object, part)));
   }
 
   @Override
   public ResultSet getTablePrivileges(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String object)
       throws SQLException {
-    return show(catalog().tablePrivileges(inCatalog, schema, object));
+    return show(
+        schemas().matching(schema, stored -> catalog().tablePrivileges(inCatalog, stored, object)));
   }
 
   @Override
@@ -260,7 +322,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String object,
       @Nullable String part)
       throws SQLException {
-    return show(EmptyMetadata.attributes());
+    return show(
+        schemas().matching(schema, stored -> types().attributes(inCatalog, stored, object, part)));
   }
 
   @Override
@@ -280,7 +343,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String name,
       int @Nullable [] types)
       throws SQLException {
-    return show(EmptyMetadata.userTypes());
+    return show(
+        schemas().matching(schema, stored -> types().userTypes(inCatalog, stored, name, types)));
   }
 
   @Override

@@ -72,6 +72,8 @@ public final class PhenixDriver extends UnregisteredDriver {
     Properties properties = merge(parsed, info);
     ConnectionProperty.FETCH_SIZE.number(properties, 1, 1_000_000);
     ConnectionProperty.TIME_ZONE.zone(properties);
+    ConnectionMode.addDefaults(properties);
+    ConnectionMode.of(properties);
     ReportedProduct.of(properties);
     RoutingMode.of(properties);
     Connection plain =

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.program.Program;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.Prepared;
@@ -35,6 +36,7 @@ final class PhenixPreparedStatement extends BindingStatement
   private final List<List<@Nullable Object>> batch = new ArrayList<>();
   private @Nullable SingleRowQuery singleRow;
   private boolean poolable = true;
+  private @Nullable Program program;
 
   PhenixPreparedStatement(
       PhenixConnection connection,
@@ -53,6 +55,14 @@ final class PhenixPreparedStatement extends BindingStatement
     connection.statements().add(this);
   }
 
+  /**
+   * Makes it run a program, if one is given, instead of a statement that the database has prepared.
+   */
+  PhenixPreparedStatement running(@Nullable Program given) {
+    program = given;
+    return this;
+  }
+
   private void run(Expected expected) throws SQLException {
     begin();
     SingleRowQuery query = singleRow;
@@ -65,6 +75,14 @@ final class PhenixPreparedStatement extends BindingStatement
     }
     call.begin();
     try {
+      if (program != null) {
+        outcome.run(
+            program,
+            handle,
+            values.byIndex(),
+            outcome.options(maxRowCount, getFetchSize(), expected));
+        return;
+      }
       Execution execution =
           owner
               .database()
@@ -119,12 +137,25 @@ final class PhenixPreparedStatement extends BindingStatement
     }
     call.begin();
     try {
+      if (program != null) {
+        return batchOf(program, lists);
+      }
       return keysWanted
           ? owner.inOneTransaction(() -> batchWithKeys(lists))
           : owner.database().executePreparedBatch(handle, lists);
     } finally {
       call.end();
     }
+  }
+
+  private long[] batchOf(Program each, List<List<@Nullable Object>> lists) throws SQLException {
+    if (keysWanted) {
+      throw SqlErrors.unsupported("a batch of several statements with generated keys");
+    }
+    return outcome.inSteps(
+        handle,
+        outcome.options(0, getFetchSize(), Expected.ANY),
+        steps -> steps.batch(each, lists));
   }
 
   /** Keys come back an execution at a time; the rows are gathered. */
@@ -213,7 +244,7 @@ final class PhenixPreparedStatement extends BindingStatement
 
   @Override
   public void resultClosed() {
-    if (closeOnCompletion) {
+    if (closeOnCompletion && !outcome.hasLaterResults()) {
       close_();
     }
   }
@@ -239,7 +270,7 @@ final class PhenixPreparedStatement extends BindingStatement
   @Override
   public void cancel() throws SQLException {
     checkOpen();
-    call.cancel(() -> owner.database().cancelStatement(handle));
+    call.cancel(() -> outcome.cancel(handle));
   }
 
   @Override
@@ -271,8 +302,7 @@ final class PhenixPreparedStatement extends BindingStatement
       // Rows of the short way share one cursor, which the kept result set now has for itself.
       singleRow = null;
     }
-    outcome.moreResults(what);
-    return false;
+    return outcome.moreResults(what);
   }
 
   @Override

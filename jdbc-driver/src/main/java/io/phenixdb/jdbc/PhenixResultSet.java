@@ -2,6 +2,7 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
+import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.RowCursor;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -58,7 +59,14 @@ class PhenixResultSet extends ReadingResultSet {
     this.rows = result.cursor();
     this.columns = signature;
     rows.limitFields(owner == null ? 0 : owner.maxFieldBytes());
+    rows.setArrayResults(connection.results);
     this.accessors = rows.accessors();
+  }
+
+  /** A result set without a statement. */
+  static PhenixResultSet of(PhenixConnection connection, ResultColumns columns, RowCursor rows) {
+    return new PhenixResultSet(
+        connection, null, columns.signature("", List.of()), new Execution.Rows(columns, rows));
   }
 
   /** The rows that are read. */
@@ -231,7 +239,7 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public boolean isBeforeFirst() throws SQLException {
     checkOpen();
-    return rowNumber == 0 && !afterLast;
+    return rowNumber == 0 && !afterLast && Failures.translating(rows::hasRows);
   }
 
   @Override
@@ -317,7 +325,7 @@ class PhenixResultSet extends ReadingResultSet {
       while (next()) {
         @Nullable Object[] row = new @Nullable Object[width];
         for (int i = 0; i < width; i++) {
-          row[i] = getObject(i + 1);
+          row[i] = accessor(i + 1).getObject();
         }
         drained.add(row);
       }

@@ -72,7 +72,7 @@ final class PhenixResultSetMetaData extends AvaticaResultSetMetaData {
 
   @Override
   public String getColumnName(int index) throws SQLException {
-    return column(index).columnName;
+    return types == ReportedTypes.POSTGRESQL ? column(index).label : column(index).columnName;
   }
 
   @Override

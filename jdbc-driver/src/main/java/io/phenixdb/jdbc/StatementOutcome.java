@@ -1,6 +1,9 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.program.Program;
+import io.phenixdb.jdbc.program.RoutineCall;
+import io.phenixdb.jdbc.program.Steps;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.value.BufferedRows;
@@ -12,7 +15,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +43,12 @@ final class StatementOutcome {
   private int timeoutSeconds;
   private int maxFieldBytes;
 
+  /** The results after the current one, and those that were kept open; null if there are none. */
+  private @Nullable Deque<Execution> later;
+
+  private @Nullable List<PhenixResultSet> kept;
+  private volatile @Nullable Steps steps;
+
   StatementOutcome(PhenixConnection connection, PhenixResultSet.ResultOwner statement) {
     this.connection = connection;
     this.statement = statement;
@@ -43,6 +56,8 @@ final class StatementOutcome {
 
   /** Forgets the last execution; its result sets are closed. */
   void reset() {
+    later = null;
+    closeKept();
     PhenixResultSet open = current;
     PhenixResultSet openKeys = keys;
     current = null;
@@ -61,9 +76,17 @@ final class StatementOutcome {
   void accept(Execution execution, Meta.@Nullable Signature prepared, long maxRows)
       throws SQLException {
     execution.warnings().forEach(this::warn);
+    show(execution, prepared, maxRows);
+  }
+
+  private void show(Execution execution, Meta.@Nullable Signature prepared, long maxRows)
+      throws SQLException {
     Execution.Rows rows = execution.rows();
     if (rows == null) {
-      updateCount = Math.max(0, execution.updateCount());
+      updateCount =
+          execution.updateCount() == Execution.NO_RESULT
+              ? -1
+              : Math.max(0, execution.updateCount());
       return;
     }
     Meta.Signature signature = signature(rows, prepared);
@@ -72,8 +95,75 @@ final class StatementOutcome {
       updateCount = Math.max(0, execution.updateCount());
     } else {
       rows.cursor().limit(maxRows);
+      if (connection.mode().isPostgres()) {
+        // Programs for PostgreSQL expect errors from execute, not from the first next().
+        var unused = rows.cursor().hasRows();
+      }
       current = resultSet(signature, rows);
     }
+  }
+
+  /** Work that runs statements. */
+  interface Work<T> {
+    T run(Steps steps) throws SQLException;
+  }
+
+  /** Does work that {@link #cancel} can stop. */
+  <T> T inSteps(Meta.StatementHandle handle, ExecutionOptions options, Work<T> work)
+      throws SQLException {
+    Steps own = new Steps(connection.database(), handle, options, connection.mode().isPostgres());
+    steps = own;
+    try {
+      return Failures.translating(() -> work.run(own));
+    } finally {
+      steps = null;
+    }
+  }
+
+  /** Cancels what the statement runs; callable from any thread. */
+  void cancel(Meta.StatementHandle handle) throws SQLException {
+    Steps running = steps;
+    if (running == null) {
+      connection.database().cancelStatement(handle);
+    } else {
+      running.cancel();
+    }
+  }
+
+  /** Runs a program, and makes its first result the current one. */
+  void run(
+      Program program,
+      Meta.StatementHandle handle,
+      Map<Integer, @Nullable Object> values,
+      ExecutionOptions options)
+      throws SQLException {
+    Deque<Execution> results =
+        new ArrayDeque<>(inSteps(handle, options, own -> program.run(own, values)));
+    results.forEach(result -> result.warnings().forEach(this::warn));
+    if (options.expected() == ExecutionOptions.Expected.ROWS && results.size() > 1) {
+      throw SqlErrors.of("0100E", "the statements returned several results; use execute");
+    }
+    if (options.expected() == ExecutionOptions.Expected.COUNT
+        && program instanceof RoutineCall
+        && results.getFirst().updateCount() < 0) {
+      updateCount = 0; // The caller does not want the value of the function.
+      return;
+    }
+    show(results.remove(), null, 0);
+    later = results;
+  }
+
+  private void closeKept() {
+    List<PhenixResultSet> open = kept;
+    if (open != null) {
+      kept = null;
+      open.forEach(PhenixResultSet::close);
+    }
+  }
+
+  /** Whether {@link #moreResults} has another result. */
+  boolean hasLaterResults() {
+    return later != null && !later.isEmpty();
   }
 
   private void warn(String text) {
@@ -156,8 +246,8 @@ final class StatementOutcome {
     return open;
   }
 
-  /** There is one result only: closes it. */
-  void moreResults(int what) throws SQLException {
+  /** Moves to the next result; returns whether it is a result set. */
+  boolean moreResults(int what) throws SQLException {
     if (what != Statement.CLOSE_CURRENT_RESULT
         && what != Statement.KEEP_CURRENT_RESULT
         && what != Statement.CLOSE_ALL_RESULTS) {
@@ -168,7 +258,17 @@ final class StatementOutcome {
     updateCount = -1;
     if (open != null && what != Statement.KEEP_CURRENT_RESULT) {
       open.close();
+    } else if (open != null && later != null) {
+      kept = kept == null ? new ArrayList<>() : kept;
+      kept.add(open);
     }
+    if (what == Statement.CLOSE_ALL_RESULTS) {
+      closeKept();
+    }
+    if (later != null && !later.isEmpty()) {
+      show(later.remove(), null, 0);
+    }
+    return current != null;
   }
 
   @Nullable SQLWarning warnings() {

@@ -90,7 +90,7 @@ final class BatchRun {
 
   @SuppressWarnings("ReferenceEquality")
   private boolean runGroup(int end) {
-    boolean assigned = binder.assignsAll(plan);
+    boolean assigned = binder.assignsAll(plan, sets.subList(done, end));
     try {
       for (List<? extends @Nullable Object> set : sets.subList(done, end)) {
         if (set.size() != types.size() || (!assigned && binder.bind(plan, set).plan() != plan)) {

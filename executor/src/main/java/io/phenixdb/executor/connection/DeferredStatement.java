@@ -66,7 +66,7 @@ public final class DeferredStatement implements PreparedStatement {
   }
 
   private PreparedStatement typedForAll(List<? extends List<? extends @Nullable Object>> sets) {
-    Map<Integer, DataType> wanted = new HashMap<>();
+    Map<Integer, DataType> wanted = new HashMap<>(how.declaredTypes());
     Map<Integer, DataType> nulls = new HashMap<>();
     for (List<? extends @Nullable Object> values : sets) {
       for (int i = 0; i < values.size(); i++) {

@@ -102,6 +102,7 @@ final class ParameterBinder {
     return !Casts.isText(type)
         && !inferred.equals(type)
         && ((inferred.isCharacter() && !type.isCharacter())
+            || (Casts.isText(inferred) && type.equals(DataType.JSONB))
             || OwnTypes.replaces(type, inferred, use(plan, index)));
   }
 
@@ -118,7 +119,8 @@ final class ParameterBinder {
       if (!adapts
           && !declared.containsKey(i)
           && OwnTypes.of(value) instanceof DataType own
-          && OwnTypes.replaces(own, inferred, use(plan, i))) {
+          && (OwnTypes.replaces(own, inferred, use(plan, i))
+              || (use(plan, i) == ParameterUse.ASSIGNED && isCastOnAssignment(value, inferred)))) {
         types.put(i, own);
       }
     }
@@ -264,10 +266,24 @@ final class ParameterBinder {
   }
 
   /** Whether all values are converted to the inferred types as they are. */
-  boolean assignsAll(PreparedPlan plan) {
+  boolean assignsAll(PreparedPlan plan, List<? extends List<? extends @Nullable Object>> sets) {
+    List<DataType> types = plan.parameters();
     return declared.isEmpty()
-        && IntStream.range(0, plan.parameters().size())
-            .allMatch(index -> use(plan, index) == ParameterUse.ASSIGNED);
+        && IntStream.range(0, types.size())
+            .allMatch(index ->
+                use(plan, index) == ParameterUse.ASSIGNED
+                    && !isAnyCast(sets, index, types.get(index)));
+  }
+
+  private boolean isAnyCast(
+      List<? extends List<? extends @Nullable Object>> sets, int index, DataType column) {
+    return environment.options().isPostgresClient()
+        && sets.stream()
+            .anyMatch(set -> index < set.size() && isCastOnAssignment(set.get(index), column));
+  }
+
+  private boolean isCastOnAssignment(@Nullable Object value, DataType column) {
+    return environment.options().isPostgresClient() && OwnTypes.castDiffers(value, column);
   }
 
   /** A value that is compared with a key of a type, or null where the key has no such value. */

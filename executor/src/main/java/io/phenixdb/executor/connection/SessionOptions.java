@@ -143,7 +143,7 @@ final class SessionOptions {
     }
   }
 
-  /** Whether the client came through the PostgreSQL port. */
+  /** Whether the client came through the PostgreSQL port or has asked for its rules. */
   boolean isPostgresClient() {
     return clientDialect.isPostgres();
   }

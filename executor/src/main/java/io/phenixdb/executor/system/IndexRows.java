@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -48,7 +49,11 @@ final class IndexRows {
   void indexColumns(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (KeyDefinition key : keysWithoutIndex(reading, table)) {
-        addColumns(reading, sink, table, new Listed(key.name(), true, names(table, key.columns())));
+        addColumns(
+            reading,
+            sink,
+            table,
+            new Listed(key.name(), true, names(table, key.columns()), null, IndexClauses.DEFAULT));
       }
       for (IndexDefinition index : reading.catalog().indexesOf(table.id())) {
         List<String> columns =
@@ -57,7 +62,12 @@ final class IndexRows {
             reading,
             sink,
             table,
-            new Listed(index.name().name(), index.unique(), columns, index.condition(table)));
+            new Listed(
+                index.name().name(),
+                index.unique(),
+                columns,
+                index.condition(table),
+                index.isInverted(table) ? null : index.traits()));
       }
       for (VectorIndexDefinition index : reading.catalog().vectorIndexesOf(table.id())) {
         List<String> column = names(table, List.of(index.column()));
@@ -79,11 +89,16 @@ final class IndexRows {
    *
    * @param columns names or expressions
    * @param condition of a partial index, or null
+   * @param order the directions of its keys, or null if it has no order
    */
   private record Listed(
-      String name, boolean unique, List<String> columns, @Nullable String condition) {
+      String name,
+      boolean unique,
+      List<String> columns,
+      @Nullable String condition,
+      @Nullable IndexClauses order) {
     Listed(String name, boolean unique, List<String> columns) {
-      this(name, unique, columns, null);
+      this(name, unique, columns, null, null);
     }
   }
 
@@ -100,7 +115,7 @@ final class IndexRows {
           (int) DatabaseMetaData.tableIndexOther,
           i + 1,
           index.columns().get(i),
-          null,
+          index.order() == null ? null : index.order().key(i).descending() ? "D" : "A",
           cardinality,
           index.condition());
     }

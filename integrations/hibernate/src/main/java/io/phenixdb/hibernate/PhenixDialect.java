@@ -48,7 +48,9 @@ import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.model.MutationOperation;
 import org.hibernate.sql.model.internal.OptionalTableUpdate;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
+import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +127,20 @@ public class PhenixDialect extends Dialect {
     var types = contributions.getTypeConfiguration().getDdlTypeRegistry();
     types.addDescriptor(new DdlTypeImpl(SqlTypes.UUID, "uuid", this));
     types.addDescriptor(new DdlTypeImpl(SqlTypes.JSON, "json", this));
+  }
+
+  /** Knows the names that metadata has with {@code compatibility=postgresql}. */
+  @Override
+  public JdbcType resolveSqlTypeDescriptor(
+      String name, int code, int precision, int scale, JdbcTypeRegistry registry) {
+    int exact =
+        switch (name) {
+          case "timestamptz" -> SqlTypes.TIMESTAMP_UTC;
+          case "timetz" -> SqlTypes.TIME_UTC;
+          case "jsonb" -> SqlTypes.JSON;
+          default -> code;
+        };
+    return super.resolveSqlTypeDescriptor(name, exact, precision, scale, registry);
   }
 
   @Override

@@ -45,7 +45,7 @@ class LockingTest {
 
   @BeforeAll
   static void open() {
-    database = Placement.values()[0].open();
+    database = Placement.EMBEDDED.open();
     sessions = Sessions.open(database, "create", Seat.class);
   }
 

@@ -65,4 +65,12 @@ final class NamePattern {
   @Nullable String like() {
     return like;
   }
+
+  /** A condition on a column that keeps at least the matching names. */
+  String condition(String column) {
+    String text = exact != null ? exact : like;
+    return text == null
+        ? "TRUE"
+        : column + (exact != null ? " = '" : " LIKE '") + text.replace("'", "''") + "'";
+  }
 }

@@ -43,7 +43,7 @@ public final class SystemCatalog {
     return jdbcType instanceof Number exact ? types.jdbcType(exact.intValue()) : jdbcType;
   }
 
-  private boolean otherCatalog(@Nullable String wanted) {
+  boolean otherCatalog(@Nullable String wanted) {
     return wanted != null && !wanted.isEmpty() && !wanted.equals("%") && !wanted.equals(catalog);
   }
 

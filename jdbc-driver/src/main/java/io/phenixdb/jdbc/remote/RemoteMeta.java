@@ -6,6 +6,7 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.url.ConnectionUrl;
 import io.phenixdb.jdbc.value.ColumnType;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
+import org.apache.calcite.avatica.ConnectionPropertiesImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,12 +189,16 @@ public final class RemoteMeta extends FrameMeta {
   @Override
   public void openConnection(ConnectionHandle connection, Map<String, String> info) {
     Map<String, String> sent = new HashMap<>();
-    for (ConnectionProperty property :
+    for (String name :
         List.of(
-            ConnectionProperty.USER, ConnectionProperty.PASSWORD, ConnectionProperty.DATABASE)) {
-      String value = info.get(property.propertyName());
+            ConnectionProperty.USER.propertyName(),
+            ConnectionProperty.PASSWORD.propertyName(),
+            ConnectionProperty.DATABASE.propertyName(),
+            ConnectionProperty.COMPATIBILITY.propertyName(),
+            Compatibility.SESSION_ZONE)) {
+      String value = info.get(name);
       if (value != null) {
-        sent.put(property.propertyName(), value);
+        sent.put(name, value);
       }
     }
     connectionId = connection.id;
@@ -200,7 +206,14 @@ public final class RemoteMeta extends FrameMeta {
     SettingsCodec.writeProperties(request, sent);
     request.putByte(ValueKind.values().length).putByte(FrameProtocol.SIZED_INTEGERS);
     try {
-      sizedIntegers = FrameProtocol.hasSizedIntegers(call(request));
+      WireInput response = call(request);
+      sizedIntegers = FrameProtocol.hasSizedIntegers(response);
+      if (Compatibility.of(info) == Compatibility.POSTGRESQL
+          && (response.remaining() == 0 || response.getByte() != FrameProtocol.POSTGRESQL)) {
+        throw SqlErrors.of(
+            "0A000",
+            "this server is too old for compatibility=postgresql; upgrade it, or use its PostgreSQL port");
+      }
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
@@ -252,6 +265,22 @@ public final class RemoteMeta extends FrameMeta {
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  @Override
+  public boolean commitsEachStatement(ConnectionHandle connection) throws SQLException {
+    WireOutput request = FrameProtocol.request(Operation.SETTINGS, connection.id);
+    SettingsCodec.write(request, new ConnectionPropertiesImpl());
+    WireInput response = call(request);
+    if (Boolean.FALSE.equals(SettingsCodec.read(response).isAutoCommit())) {
+      return false;
+    }
+    if (response.remaining() == 0) {
+      throw SqlErrors.of(
+          "0A000",
+          "this server is too old to run several statements in auto-commit mode; turn auto-commit off");
+    }
+    return response.getBoolean();
   }
 
   @Override

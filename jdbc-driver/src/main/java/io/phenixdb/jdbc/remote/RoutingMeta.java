@@ -196,6 +196,11 @@ public final class RoutingMeta extends FrameMeta {
   }
 
   @Override
+  public boolean commitsEachStatement(ConnectionHandle connection) throws SQLException {
+    return call(link -> link.meta.commitsEachStatement(link.handle));
+  }
+
+  @Override
   public void commit(ConnectionHandle connection) {
     callUnchecked(link -> {
       link.meta.commit(link.handle);

@@ -46,6 +46,12 @@ public interface DatabaseMeta extends Meta {
    */
   long[] executeTextBatch(StatementHandle statement, List<String> sql) throws SQLException;
 
+  /**
+   * Whether the next statement would commit by itself: auto-commit is on, and no BEGIN is in
+   * effect.
+   */
+  boolean commitsEachStatement(ConnectionHandle connection) throws SQLException;
+
   /** Cancels what the statement is running, if anything; callable from any thread. */
   void cancelStatement(StatementHandle statement) throws SQLException;
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record Execution(
     long updateCount, @Nullable Rows rows, boolean keys, List<String> warnings) {
 
+  /** The update count of a call that has only OUT parameters, and so neither rows nor a count. */
+  public static final long NO_RESULT = Long.MIN_VALUE;
+
   /** Columns and a cursor before the first row. */
   public record Rows(ResultColumns columns, RowCursor cursor) {}
 

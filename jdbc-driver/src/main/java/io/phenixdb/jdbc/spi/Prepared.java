@@ -2,7 +2,9 @@ package io.phenixdb.jdbc.spi;
 
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.avatica.AvaticaParameter;
 import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
@@ -21,5 +23,14 @@ public record Prepared(
     @Nullable SingleRowQuery singleRow) {
   public Prepared {
     parameters = List.copyOf(parameters);
+  }
+
+  /** The columns and parameters for Avatica's classes. */
+  public Meta.Signature signature(String sql) {
+    List<AvaticaParameter> described = new ArrayList<>();
+    for (ColumnType parameter : parameters) {
+      described.add(ResultColumns.parameter(described.size() + 1, parameter));
+    }
+    return columns.signature(sql, described);
   }
 }

@@ -62,6 +62,13 @@ public enum ConnectionProperty {
       "productName",
       "PhenixDB",
       "what metadata calls the database: PostgreSQL for programs that choose by this name"),
+  COMPATIBILITY(
+      "compatibility", "none", "postgresql to behave as PostgreSQL and its JDBC driver do"),
+  DEFAULT_ISOLATION(
+      "defaultIsolation",
+      "",
+      "the isolation level of a new connection: read_committed, repeatable_read or serializable"),
+  ALLOW_MULTI_QUERIES("allowMultiQueries", "false", "whether one text may hold several statements"),
   PLAIN_TYPES(
       "plainTypes",
       "false",

@@ -21,11 +21,17 @@ final class ArrayAccessor extends ColumnAccessor {
     ColumnType elementType = type.elementType();
     ColumnAccessor accessor = of(elementType, elements.source(), null);
     @Nullable Object[] values = new @Nullable Object[elements.length()];
+    // The classes of java.sql lose microseconds and the hour that daylight saving skips.
+    @Nullable String[] texts =
+        accessor instanceof TemporalAccessor ? new @Nullable String[values.length] : null;
     for (int i = 0; i < values.length; i++) {
       elements.rows().row = elements.first() + i;
       values[i] = accessor.getObject();
+      if (texts != null) {
+        texts[i] = accessor.getString();
+      }
     }
-    return new MemoryArray(elementType, values);
+    return attached(new MemoryArray(elementType, values, texts, null));
   }
 
   @Override

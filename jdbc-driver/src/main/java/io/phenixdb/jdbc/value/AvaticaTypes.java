@@ -11,8 +11,7 @@ final class AvaticaTypes {
     if (type.kind() == ValueKind.ARRAY) {
       return ColumnMetaData.array(of(type.elementType()), type.typeName(), Rep.ARRAY);
     }
-    return ColumnMetaData.scalar(
-        type.kind().jdbcType(), type.typeName(), representation(type.kind()));
+    return ColumnMetaData.scalar(type.jdbcType(), type.typeName(), representation(type.kind()));
   }
 
   private static Rep representation(ValueKind kind) {

@@ -54,6 +54,11 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   /** The accessor that fits a type; without a cursor it reads the elements of an array. */
   static ColumnAccessor of(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
+    PgType postgres = type.postgres();
+    if (postgres != null
+        && (type.kind() == ValueKind.VARCHAR || type.kind() == ValueKind.VARBINARY)) {
+      return new PostgresAccessor(type, postgres, source, cursor);
+    }
     return switch (type.kind()) {
       case NULL, TINYINT, SMALLINT, INTEGER, BIGINT -> new IntegerAccessor(type, source, cursor);
       case BOOLEAN -> new BooleanAccessor(type, source, cursor);
@@ -126,6 +131,11 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   LocalDateTime readDateTime() throws SQLException {
     throw no("a timestamp");
+  }
+
+  /** The fields for {@code getTimestamp}, which puts a time of day on 1970-01-01. */
+  LocalDateTime readTimestampFields() throws SQLException {
+    return type.kind() == ValueKind.TIME ? readTime().atDate(LocalDate.EPOCH) : readDateTime();
   }
 
   OffsetDateTime readOffsetDateTime() throws SQLException {
@@ -254,13 +264,26 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   @Override
   public final @Nullable Time getTime(@Nullable Calendar calendar) throws SQLException {
-    return isNull()
-        ? null
-        : SqlTimes.toTime(isInstant() ? shownBy(calendar).toLocalTime() : readTime(), calendar);
+    return isNull() ? null : readSqlTime(calendar);
   }
 
-  private boolean isInstant() {
+  Time readSqlTime(@Nullable Calendar calendar) throws SQLException {
+    return SqlTimes.toTime(hasOffset() ? shownBy(calendar).toLocalTime() : readTime(), calendar);
+  }
+
+  /** Whether the type is TIMESTAMP WITH TIME ZONE. */
+  boolean isInstant() {
     return type.kind() == ValueKind.TIMESTAMP_TZ;
+  }
+
+  /** Whether the current value has its own offset, so that no calendar is needed to place it. */
+  boolean hasOffset() throws SQLException {
+    return isInstant();
+  }
+
+  /** Lets an array of this column open result sets. */
+  final MemoryArray attached(MemoryArray array) {
+    return cursor == null ? array : array.openingWith(cursor.arrayResults());
   }
 
   /** The date and time of an instant in the calendar's zone. */
@@ -277,9 +300,9 @@ abstract class ColumnAccessor implements Cursor.Accessor {
     if (isNull()) {
       return null;
     }
-    return isInstant()
+    return hasOffset()
         ? SqlTimes.toTimestamp(readOffsetDateTime(), calendar)
-        : SqlTimes.toTimestamp(readDateTime(), calendar);
+        : SqlTimes.toTimestamp(readTimestampFields(), calendar);
   }
 
   @Override

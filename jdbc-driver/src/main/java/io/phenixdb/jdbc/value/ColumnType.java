@@ -8,12 +8,41 @@ import org.jspecify.annotations.Nullable;
  * @param precision digits, length, fractional digits or dimension, as the kind has it; -1 for none
  * @param scale fractional digits of a DECIMAL
  * @param component element type of an ARRAY, else null
+ * @param postgres how the type is described with {@code compatibility=postgresql}, else null
  */
-public record ColumnType(ValueKind kind, int precision, int scale, @Nullable ColumnType component) {
+public record ColumnType(
+    ValueKind kind,
+    int precision,
+    int scale,
+    @Nullable ColumnType component,
+    @Nullable PgType postgres) {
   public ColumnType {
     if ((kind == ValueKind.ARRAY) != (component != null)) {
       throw new IllegalArgumentException(kind + " with component " + component);
     }
+  }
+
+  public ColumnType(ValueKind kind, int precision, int scale, @Nullable ColumnType component) {
+    this(kind, precision, scale, component, null);
+  }
+
+  /** The same layout of values, described as a type of PostgreSQL. */
+  public ColumnType as(PgType described) {
+    return new ColumnType(kind, precision, scale, component, described);
+  }
+
+  /** The constant of {@code java.sql.Types}. */
+  public int jdbcType() {
+    return postgres == null ? kind.jdbcType() : postgres.jdbcType();
+  }
+
+  String className() {
+    return postgres == null ? kind.javaClass().getName() : postgres.className();
+  }
+
+  /** Whether the values are numbers with a sign. */
+  public boolean isSigned() {
+    return postgres == null ? kind.isSigned() : postgres.isSigned();
   }
 
   /** A type without parameters. */
@@ -32,6 +61,9 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
 
   /** The name that {@code getColumnTypeName} gives. */
   public String typeName() {
+    if (postgres != null) {
+      return postgres.name();
+    }
     return component == null ? kind.typeName() : component.typeName() + " ARRAY";
   }
 
@@ -40,6 +72,9 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
    * largest integer when unbounded.
    */
   public int jdbcPrecision() {
+    if (postgres != null) {
+      return postgres.precision();
+    }
     return switch (kind) {
       case NULL, ARRAY -> 0;
       case BOOLEAN -> 1;
@@ -63,6 +98,9 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
 
   /** What {@code getScale} gives: fractional digits of numbers and of seconds. */
   public int jdbcScale() {
+    if (postgres != null) {
+      return postgres.scale();
+    }
     return switch (kind) {
       case DECIMAL, NUMERIC -> scale;
       case TIME, TIMESTAMP, TIMESTAMP_TZ -> Math.max(0, precision);
@@ -72,6 +110,9 @@ public record ColumnType(ValueKind kind, int precision, int scale, @Nullable Col
 
   /** Characters that a value takes when it is shown. */
   public int displaySize() {
+    if (postgres != null) {
+      return postgres.displaySize();
+    }
     return switch (kind) {
       case NULL -> 4;
       case BOOLEAN -> 5;

@@ -1,6 +1,8 @@
 package io.phenixdb.jdbc.value;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** TINYINT to BIGINT. */
@@ -44,5 +46,12 @@ final class IntegerAccessor extends ColumnAccessor {
   @Override
   boolean readBoolean() {
     return source.longValue() != 0;
+  }
+
+  @Override
+  byte[] readBytes() throws SQLException {
+    return type.postgres() == null
+        ? super.readBytes()
+        : readText().getBytes(StandardCharsets.US_ASCII);
   }
 }

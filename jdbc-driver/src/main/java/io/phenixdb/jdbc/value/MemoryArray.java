@@ -13,10 +13,62 @@ public final class MemoryArray implements Array {
   private final ColumnType elementType;
   private @Nullable Object @Nullable [] values;
 
+  private final @Nullable String @Nullable [] texts;
+  private final @Nullable String literal;
+  private @Nullable Results results;
+
+  /** Opens a result set of a connection. */
+  public interface Results {
+    ResultSet open(ResultColumns columns, RowCursor rows);
+  }
+
   /** An array that keeps {@code values}. */
   public MemoryArray(ColumnType elementType, @Nullable Object[] values) {
+    this(elementType, values, null, null);
+  }
+
+  /**
+   * An array from the database.
+   *
+   * @param texts the texts of the elements, or null if {@code toString} gives them
+   * @param literal PostgreSQL's text of the whole array, or null
+   */
+  MemoryArray(
+      ColumnType elementType,
+      @Nullable Object[] values,
+      @Nullable String @Nullable [] texts,
+      @Nullable String literal) {
     this.elementType = elementType;
     this.values = values;
+    this.texts = texts;
+    this.literal = literal;
+  }
+
+  /** Sets how this array and those in it open their result sets. */
+  public MemoryArray openingWith(@Nullable Results opener) {
+    results = opener;
+    if (values != null) {
+      for (Object value : values) {
+        if (value instanceof MemoryArray inner) {
+          inner.openingWith(opener);
+        }
+      }
+    }
+    return this;
+  }
+
+  /**
+   * The array as a parameter of its PostgreSQL type; null if it has none or its elements have to be
+   * converted.
+   */
+  @Nullable TypedText asText() throws SQLException {
+    boolean simple =
+        elementType.postgres() != null
+            && Arrays.stream(values())
+                .allMatch(
+                    value -> value == null || value instanceof String || value instanceof Number);
+    String text = literal == null && simple ? PostgresLiterals.array(values()) : literal;
+    return text == null ? null : new TypedText("_" + elementType.typeName(), text);
   }
 
   private @Nullable Object[] values() throws SQLException {
@@ -34,7 +86,7 @@ public final class MemoryArray implements Array {
 
   @Override
   public int getBaseType() {
-    return elementType.kind().jdbcType();
+    return elementType.jdbcType();
   }
 
   /** The elements: an array of the element type's Java class, {@code Long[]} for BIGINT. */
@@ -44,8 +96,18 @@ public final class MemoryArray implements Array {
     return typed(present, 0, present.length);
   }
 
-  private Object typed(@Nullable Object[] present, int from, int count) {
-    Class<?> elementClass = elementType.kind().javaClass();
+  private Object typed(@Nullable Object[] present, int from, int count) throws SQLException {
+    if (literal != null && count > 0 && present[from] instanceof MemoryArray first) {
+      Object[] rows =
+          (Object[]) java.lang.reflect.Array.newInstance(first.getArray().getClass(), count);
+      for (int i = 0; i < count; i++) {
+        rows[i] = present[from + i] instanceof MemoryArray row ? row.getArray() : null;
+      }
+      return rows;
+    }
+    PgType postgres = elementType.postgres();
+    Class<?> elementClass =
+        postgres == null ? elementType.kind().javaClass() : postgres.elementClass();
     for (int i = from; i < from + count; i++) {
       if (present[i] != null && !elementClass.isInstance(present[i])) {
         return Arrays.copyOfRange(present, from, from + count);
@@ -63,13 +125,18 @@ public final class MemoryArray implements Array {
 
   @Override
   public Object getArray(long index, int count) throws SQLException {
+    return typed(valuesWith(index, count), (int) index - 1, count);
+  }
+
+  /** The values, which must include a range. */
+  private @Nullable Object[] valuesWith(long index, int count) throws SQLException {
     @Nullable Object[] present = values();
     if (index < 1 || count < 0 || index - 1 + count > present.length) {
       throw SqlErrors.of(
           "2202E",
           "elements " + index + " to " + (index + count - 1) + " of an array of " + present.length);
     }
-    return typed(present, (int) index - 1, count);
+    return present;
   }
 
   @Override
@@ -80,7 +147,7 @@ public final class MemoryArray implements Array {
 
   @Override
   public ResultSet getResultSet() throws SQLException {
-    throw SqlErrors.unsupported("an array as a result set; use getArray()");
+    return getResultSet(1, values().length);
   }
 
   @Override
@@ -90,13 +157,18 @@ public final class MemoryArray implements Array {
 
   @Override
   public ResultSet getResultSet(long index, int count) throws SQLException {
-    return getResultSet();
+    ElementCursor rows = new ElementCursor(elementType, valuesWith(index, count), texts);
+    if (results == null) {
+      throw SqlErrors.unsupported("a result set of an array without a connection");
+    }
+    rows.select((int) index - 1, count);
+    return results.open(rows.columns(), rows);
   }
 
   @Override
   public ResultSet getResultSet(long index, int count, @Nullable Map<String, Class<?>> map)
       throws SQLException {
-    return getResultSet();
+    return getResultSet(index, count);
   }
 
   @Override
@@ -106,6 +178,6 @@ public final class MemoryArray implements Array {
 
   @Override
   public String toString() {
-    return Arrays.deepToString(values);
+    return literal != null ? literal : Arrays.deepToString(values);
   }
 }

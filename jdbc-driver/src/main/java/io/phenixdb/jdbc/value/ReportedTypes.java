@@ -12,11 +12,14 @@ public enum ReportedTypes {
    * Only constants that every program knows: a TIMESTAMP WITH TIME ZONE is a TIMESTAMP, and what
    * has no constant of its own, such as UUID, VECTOR and arrays, is a VARCHAR.
    */
-  PLAIN;
+  PLAIN,
+
+  /** As in PostgreSQL's driver. The database describes the columns of results accordingly. */
+  POSTGRESQL;
 
   /** The constant to report for a column whose exact one is given. */
   public int jdbcType(int exact) {
-    if (this == EXACT) {
+    if (this != PLAIN) {
       return exact;
     }
     return switch (exact) {

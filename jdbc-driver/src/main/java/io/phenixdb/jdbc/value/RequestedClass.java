@@ -19,6 +19,8 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -59,6 +61,7 @@ final class RequestedClass {
           Map.entry(Time.class, accessor -> Objects.requireNonNull(accessor.getTime(null))),
           Map.entry(Timestamp.class, RequestedClass::timestamp),
           Map.entry(java.util.Date.class, RequestedClass::timestamp),
+          Map.entry(Calendar.class, RequestedClass::calendar),
           Map.entry(Array.class, ColumnAccessor::readArray),
           Map.entry(Blob.class, accessor -> new MemoryBlob(accessor.readBytes())),
           Map.entry(Clob.class, accessor -> new MemoryClob(accessor.readText())),
@@ -70,6 +73,9 @@ final class RequestedClass {
     Form form = FORMS.get(wanted);
     if (form != null) {
       return form.read(accessor);
+    }
+    if (PostgresObjects.isObjectClass(wanted)) {
+      return PostgresObjects.create(wanted, accessor.type.typeName(), accessor.readText());
     }
     Object value = accessor.readObject();
     if (wanted.isInstance(value)) {
@@ -108,5 +114,11 @@ final class RequestedClass {
 
   private static Object timestamp(ColumnAccessor accessor) throws SQLException {
     return java.util.Objects.requireNonNull(accessor.getTimestamp(null));
+  }
+
+  private static Object calendar(ColumnAccessor accessor) throws SQLException {
+    Calendar calendar = new GregorianCalendar();
+    calendar.setTime((Timestamp) timestamp(accessor));
+    return calendar;
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.value;
 
 import java.sql.DatabaseMetaData;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.avatica.AvaticaParameter;
@@ -66,20 +67,20 @@ public record ResultColumns(List<ColumnType> types, List<ColumnMetaData> metadat
   /** A parameter as {@code ParameterMetaData} tells it. */
   public static AvaticaParameter parameter(int index, ColumnType type) {
     return new AvaticaParameter(
-        type.kind().isSigned(),
+        type.isSigned(),
         type.jdbcPrecision(),
         type.jdbcScale(),
-        type.kind().jdbcType(),
+        type.jdbcType(),
         type.typeName(),
-        type.kind().javaClass().getName(),
+        type.className(),
         "?" + index);
   }
 
   private static ColumnMetaData metadata(int ordinal, Column column, String catalog) {
     ColumnType type = column.type();
     boolean text =
-        switch (type.kind()) {
-          case CHAR, VARCHAR, JSON -> true;
+        switch (type.jdbcType()) {
+          case Types.CHAR, Types.VARCHAR -> true;
           default -> false;
         };
     return new ColumnMetaData(
@@ -89,7 +90,7 @@ public record ResultColumns(List<ColumnType> types, List<ColumnMetaData> metadat
         true,
         false,
         column.nullable() ? DatabaseMetaData.columnNullable : DatabaseMetaData.columnNoNulls,
-        type.kind().isSigned(),
+        type.isSigned(),
         type.displaySize(),
         column.label(),
         column.name().isEmpty() ? column.label() : column.name(),
@@ -98,10 +99,13 @@ public record ResultColumns(List<ColumnType> types, List<ColumnMetaData> metadat
         type.jdbcScale(),
         column.table(),
         column.table().isEmpty() ? "" : catalog,
-        AvaticaTypes.of(type),
+        column.autoIncrement() && type.postgres() != null
+            ? ColumnMetaData.scalar(
+                type.jdbcType(), type.postgres().serialName(), ColumnMetaData.Rep.OBJECT)
+            : AvaticaTypes.of(type),
         true,
         false,
         false,
-        type.kind().javaClass().getName());
+        type.className());
   }
 }

@@ -20,6 +20,7 @@ public abstract class RowCursor implements Cursor {
   private long remaining = Long.MAX_VALUE;
   private boolean finished;
   private int maxFieldBytes;
+  private MemoryArray.@Nullable Results arrayResults;
   private @Nullable List<Accessor> accessors;
 
   /** A cursor before its first row. */
@@ -105,13 +106,36 @@ public abstract class RowCursor implements Cursor {
     return position.wasNull;
   }
 
+  /** Whether there is a first row. Call it before {@link #next}; it may load the first block. */
+  public final boolean hasRows() throws SQLException {
+    if (!finished && blockRows == 0) {
+      blockRows = nextBlock();
+      position.row = -1;
+      finished = blockRows == 0;
+    }
+    return !finished;
+  }
+
+  /** Sets how the arrays in these rows open their result sets. */
+  public final void setArrayResults(MemoryArray.Results results) {
+    arrayResults = results;
+  }
+
+  final MemoryArray.@Nullable Results arrayResults() {
+    return arrayResults;
+  }
+
+  ColumnAccessor accessor(int column) {
+    return ColumnAccessor.of(types.get(column), limitedSource(column), this);
+  }
+
   /** An accessor a column, the same ones at each call. */
   public final List<Accessor> accessors() {
     List<Accessor> known = accessors;
     if (known == null) {
       known = new ArrayList<>(types.size());
       for (int i = 0; i < types.size(); i++) {
-        known.add(ColumnAccessor.of(types.get(i), limitedSource(i), this));
+        known.add(accessor(i));
       }
       accessors = known;
     }

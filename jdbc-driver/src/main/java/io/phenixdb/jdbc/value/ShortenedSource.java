@@ -1,5 +1,6 @@
 package io.phenixdb.jdbc.value;
 
+import java.sql.Types;
 import java.util.Arrays;
 
 /**
@@ -10,8 +11,8 @@ record ShortenedSource(ColumnSource whole, int maxBytes) implements ColumnSource
 
   /** Whether {@code setMaxFieldSize} holds for a type. */
   static boolean isFor(ColumnType type) {
-    return switch (type.kind()) {
-      case CHAR, VARCHAR, JSON, VARBINARY -> true;
+    return switch (type.jdbcType()) {
+      case Types.CHAR, Types.VARCHAR, Types.BINARY, Types.VARBINARY -> true;
       default -> false;
     };
   }

@@ -16,13 +16,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** CHAR, VARCHAR and JSON; other forms are parsed from the text. */
-final class TextAccessor extends ColumnAccessor {
+class TextAccessor extends ColumnAccessor {
   TextAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
   }
 
   private <T> T parse(String form, Function<String, T> parser) throws SQLException {
-    String text = source.text().strip();
+    String text = readText().strip();
     try {
       return parser.apply(text);
     } catch (IllegalArgumentException | DateTimeException e) {
@@ -31,7 +31,7 @@ final class TextAccessor extends ColumnAccessor {
   }
 
   @Override
-  Object readObject() {
+  Object readObject() throws SQLException {
     return source.text();
   }
 
@@ -76,34 +76,64 @@ final class TextAccessor extends ColumnAccessor {
   }
 
   @Override
-  byte[] readBytes() {
+  byte[] readBytes() throws SQLException {
     return source.text().getBytes(StandardCharsets.UTF_8);
+  }
+
+  final DatetimeText datetime() throws SQLException {
+    return parse("date or time", DatetimeText::parse);
+  }
+
+  private <T> T required(@Nullable T part, String name) throws SQLException {
+    if (part == null) {
+      throw SqlErrors.conversion("'" + source.text() + "' has no " + name);
+    }
+    return part;
+  }
+
+  @Override
+  boolean hasOffset() throws SQLException {
+    return datetime().offset() != null;
   }
 
   @Override
   LocalDate readDate() throws SQLException {
     return parse(
-        "date", text -> LocalDate.parse(text.length() > 10 ? text.substring(0, 10) : text));
+        "date",
+        text -> {
+          boolean plain = text.length() > 10 && text.charAt(4) == '-' && !text.endsWith(" BC");
+          LocalDate date = DatetimeText.parse(plain ? text.substring(0, 10) : text).date();
+          if (date == null) {
+            throw new DateTimeException(text);
+          }
+          return date;
+        });
   }
 
   @Override
   LocalTime readTime() throws SQLException {
-    return parse("time", LocalTime::parse);
+    return required(datetime().time(), "time");
   }
 
   @Override
   LocalDateTime readDateTime() throws SQLException {
-    return parse(
-        "timestamp",
-        text ->
-            text.length() == 10
-                ? LocalDate.parse(text).atStartOfDay()
-                : LocalDateTime.parse(text.replace(' ', 'T')));
+    DatetimeText fields = datetime();
+    if (!SqlTimes.isInfinite(required(fields.date(), "date")) && fields.offset() != null) {
+      throw SqlErrors.conversion(
+          "'" + source.text() + "' has an offset; read it as OffsetDateTime");
+    }
+    return fields.dateTime();
+  }
+
+  @Override
+  LocalDateTime readTimestampFields() throws SQLException {
+    return datetime().dateTime();
   }
 
   @Override
   OffsetDateTime readOffsetDateTime() throws SQLException {
-    return parse("timestamp with time zone", text -> OffsetDateTime.parse(text.replace(' ', 'T')));
+    DatetimeText fields = datetime();
+    return fields.dateTime().atOffset(required(fields.offset(), "offset"));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.wire;
 
 import io.phenixdb.jdbc.value.ColumnType;
+import io.phenixdb.jdbc.value.PgType;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.ValueKind;
 import java.sql.DatabaseMetaData;
@@ -14,10 +15,22 @@ public final class ColumnsCodec {
   private static final ValueKind[] KINDS = ValueKind.values();
   private static final int MAX_ARRAY_DEPTH = 16;
 
+  /** Precedes a type with its description by PostgreSQL. Only drivers that ask for it get it. */
+  private static final int POSTGRES_TYPE = 127;
+
   private ColumnsCodec() {}
 
   /** A type: its kind, precision and scale, and for an array its element type. */
   public static void write(WireOutput output, ColumnType type) {
+    PgType postgres = type.postgres();
+    if (postgres != null) {
+      output
+          .putByte(POSTGRES_TYPE)
+          .putText(postgres.element())
+          .putByte(postgres.category())
+          .putInt(postgres.modifier())
+          .putBoolean(postgres.array());
+    }
     output.putByte(type.kind().ordinal()).putInt(type.precision()).putInt(type.scale());
     if (type.kind() == ValueKind.ARRAY) {
       write(output, type.elementType());
@@ -31,6 +44,12 @@ public final class ColumnsCodec {
 
   private static ColumnType readType(WireInput input, int depth) throws SQLException {
     int ordinal = input.getByte();
+    PgType postgres = null;
+    if (ordinal == POSTGRES_TYPE) {
+      postgres =
+          new PgType(input.getText(), (char) input.getByte(), input.getInt(), input.getBoolean());
+      ordinal = input.getByte();
+    }
     if (ordinal < 0 || ordinal >= KINDS.length || depth > MAX_ARRAY_DEPTH) {
       throw WireInput.malformed("type " + ordinal + " at depth " + depth);
     }
@@ -41,7 +60,11 @@ public final class ColumnsCodec {
       throw WireInput.malformed("dimension " + precision);
     }
     return new ColumnType(
-        kind, precision, scale, kind == ValueKind.ARRAY ? readType(input, depth + 1) : null);
+        kind,
+        precision,
+        scale,
+        kind == ValueKind.ARRAY ? readType(input, depth + 1) : null,
+        postgres);
   }
 
   /** Types, such as those of parameters. */

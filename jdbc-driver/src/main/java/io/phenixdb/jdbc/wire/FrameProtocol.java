@@ -49,6 +49,12 @@ public final class FrameProtocol {
   /** Flag at the end of OPEN and of its answer: integer parameters can keep their widths. */
   public static final int SIZED_INTEGERS = 1;
 
+  /**
+   * The last byte of the answer to OPEN, if the server has applied {@code
+   * compatibility=postgresql}.
+   */
+  public static final int POSTGRESQL = 1;
+
   /** What a request asks for. The order is part of the format. */
   public enum Operation {
     /**
@@ -74,7 +80,10 @@ public final class FrameProtocol {
     OPEN,
     /** Nothing; the connection ends. */
     CLOSE,
-    /** Changed settings; answered by all settings as they are then. */
+    /**
+     * Changed settings; answered by all settings as they are then, and whether each statement
+     * commits.
+     */
     SETTINGS,
     /** Nothing. */
     COMMIT,

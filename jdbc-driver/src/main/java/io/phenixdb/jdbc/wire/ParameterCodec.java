@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.wire;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.value.TypedText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
@@ -41,6 +42,7 @@ public final class ParameterCodec {
   private static final int ARRAY = 16;
   private static final int INTEGER = 17;
   private static final int SHORT = 18;
+  private static final int TYPED_TEXT = 19;
   private static final int MAX_DEPTH = 16;
 
   private ParameterCodec() {}
@@ -110,6 +112,8 @@ public final class ParameterCodec {
           .putByte(UUID_VALUE)
           .putLong(uuid.getMostSignificantBits())
           .putLong(uuid.getLeastSignificantBits());
+    } else if (value instanceof TypedText typed) {
+      output.putByte(TYPED_TEXT).putText(typed.type()).putText(typed.text());
     } else if (value instanceof Object[] array) {
       output.putByte(ARRAY).putInt(array.length);
       for (Object element : array) {
@@ -162,6 +166,7 @@ public final class ParameterCodec {
         case DOUBLE -> input.getDouble();
         case DECIMAL -> decimal(input);
         case TEXT -> input.getText();
+        case TYPED_TEXT -> new TypedText(input.getText(), input.getText());
         case BYTES -> input.getBytes();
         case DATE -> LocalDate.ofEpochDay(input.getLong());
         case TIME -> LocalTime.ofNanoOfDay(input.getLong());

@@ -18,7 +18,6 @@ import java.sql.Date;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.util.ArrayList;
@@ -123,7 +122,7 @@ class HandlesTest extends BothUrls {
       assertEquals("INTEGER", array.getBaseTypeName());
       assertEquals(java.sql.Types.INTEGER, array.getBaseType());
       assertArrayEquals(new Object[] {20, 30}, (Object[]) array.getArray(2, 2));
-      assertState("0A000", SQLFeatureNotSupportedException.class, array::getResultSet);
+      assertEquals(java.util.List.of("1|10", "2|20", "3|30"), rows(array.getResultSet()));
       assertArrayEquals(new Integer[] {10, 20, 30}, rows.getObject(1, Integer[].class));
       array.free();
       assertThrows(SQLException.class, array::getArray);

@@ -8,6 +8,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's types and result columns in the driver's terms. */
@@ -61,21 +62,14 @@ final class ColumnTypes {
     return new ColumnType(kind, type.precision(), type.scale(), element);
   }
 
-  static List<ColumnType> of(List<DataType> types, boolean extended) {
-    List<ColumnType> columnTypes = new ArrayList<>(types.size());
-    for (DataType type : types) {
-      columnTypes.add(of(type, extended));
-    }
-    return columnTypes;
-  }
-
-  static ResultColumns columns(String catalog, List<ResultColumn> columns, boolean extended) {
+  static ResultColumns columns(
+      String catalog, List<ResultColumn> columns, Function<ResultColumn, ColumnType> types) {
     List<ResultColumns.Column> described = new ArrayList<>(columns.size());
     for (ResultColumn column : columns) {
       described.add(
           new ResultColumns.Column(
               column.label(),
-              of(column.type(), extended),
+              types.apply(column),
               column.nullable(),
               column.schema(),
               column.table(),

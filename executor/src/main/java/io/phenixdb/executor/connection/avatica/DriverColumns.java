@@ -1,13 +1,16 @@
 package io.phenixdb.executor.connection.avatica;
 
+import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.IntervalCodec;
 import io.phenixdb.executor.value.codec.StandardTypes;
 import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.IntervalForm;
+import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.batch.ArrayColumn;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
@@ -17,10 +20,23 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.List;
 
-/** Converts columns of extended types to the forms that {@link ValueKind} describes. Stateless. */
-final class DriverColumns {
-  private DriverColumns() {}
+/**
+ * Converts columns of extended types to the forms that {@link ValueKind} describes.
+ *
+ * @param extended whether the driver knows NUMERIC and INTERVAL
+ */
+record DriverColumns(Session session, boolean extended) implements ValueForms {
+  @Override
+  public ColumnType parameter(DataType type) {
+    return ColumnTypes.of(type, extended);
+  }
+
+  @Override
+  public ResultColumns columns(String catalog, List<ResultColumn> columns) {
+    return ColumnTypes.columns(catalog, columns, column -> ColumnTypes.of(column.type(), extended));
+  }
 
   /** The kind that a driver gets for an extended type. */
   static ValueKind kind(DataType type) {
@@ -30,30 +46,18 @@ final class DriverColumns {
     return type.isNumeric() ? ValueKind.NUMERIC : ValueKind.VARCHAR;
   }
 
-  /** Whether the driver needs the values of a type in another form. */
-  static boolean converts(DataType type) {
+  @Override
+  public boolean converts(DataType type) {
     return type.component() != null ? converts(type.component()) : type.extension() != null;
   }
 
-  /**
-   * A batch for a driver.
-   *
-   * @param extended whether the driver knows NUMERIC and INTERVAL
-   */
-  static Batch of(Batch batch, ZoneId zone, boolean extended) {
-    ColumnVector[] columns = new ColumnVector[batch.width()];
-    for (int i = 0; i < columns.length; i++) {
-      ColumnVector column = batch.column(i);
-      columns[i] =
-          !converts(column.type())
-              ? column
-              : extended ? of(column, zone) : StandardTypes.converted(column, zone);
-    }
-    return Batch.of(batch.size(), columns);
+  @Override
+  public ColumnVector convert(ColumnVector column) {
+    return extended ? of(column, session.zone()) : StandardTypes.converted(column, session.zone());
   }
 
   /** A column that needs a conversion, for a driver that knows NUMERIC and INTERVAL. */
-  static ColumnVector of(ColumnVector column, ZoneId zone) {
+  private static ColumnVector of(ColumnVector column, ZoneId zone) {
     if (column instanceof ArrayColumn arrays) {
       ColumnVector elements = of(arrays.elements(), zone);
       return new ArrayColumn(

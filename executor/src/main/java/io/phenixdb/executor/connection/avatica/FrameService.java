@@ -91,7 +91,11 @@ public final class FrameService {
             .knowsKinds(request.remaining() > 0 ? request.getByte() : 0);
         boolean sized = FrameProtocol.hasSizedIntegers(request);
         meta.requireConnection(connectionId).setSizedIntegers(sized);
-        yield (sized ? ok().putByte(FrameProtocol.SIZED_INTEGERS) : ok()).toByteArray();
+        WireOutput response = sized ? ok().putByte(FrameProtocol.SIZED_INTEGERS) : ok();
+        if (meta.requireConnection(connectionId).postgres() != null) {
+          response.putByte(FrameProtocol.POSTGRESQL);
+        }
+        yield response.toByteArray();
       }
       case CLOSE -> {
         meta.closeConnection(new ConnectionHandle(connectionId));
@@ -153,6 +157,8 @@ public final class FrameService {
     SettingsCodec.write(
         response,
         meta.connectionSync(new ConnectionHandle(connectionId), SettingsCodec.read(request)));
+    // Earlier drivers do not read it.
+    response.putBoolean(meta.commitsEachStatement(new ConnectionHandle(connectionId)));
     return response.toByteArray();
   }
 

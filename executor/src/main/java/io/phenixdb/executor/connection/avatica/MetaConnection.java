@@ -3,11 +3,13 @@ package io.phenixdb.executor.connection.avatica;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +38,8 @@ final class MetaConnection {
   private final AtomicInteger nextStatement = new AtomicInteger(1);
   private volatile int running = NOTHING;
   private volatile long lastUsedNanos;
-  private volatile boolean extendedKinds = true;
+  private volatile ValueForms forms;
+  private volatile @Nullable PostgresRules postgres;
   private volatile boolean sizedIntegers = true;
 
   MetaConnection(
@@ -46,6 +49,7 @@ final class MetaConnection {
       LongSupplier nanoClock) {
     this.limits = limits;
     this.session = session;
+    this.forms = new DriverColumns(session, true);
     this.catalog = database.name();
     this.engine = database.engine();
     this.nanoClock = nanoClock;
@@ -72,14 +76,46 @@ final class MetaConnection {
     sizedIntegers = sized;
   }
 
-  /** Whether the driver knows the kinds NUMERIC and INTERVAL. */
-  boolean hasExtendedKinds() {
-    return extendedKinds;
+  ValueForms forms() {
+    return forms;
+  }
+
+  /** Applies {@code compatibility=postgresql}, before the first statement. */
+  void actAsPostgres(ZoneId zone) {
+    postgres = new PostgresRules((TransactionalSession) session, zone);
+    forms = new PostgresForms(session, engine::catalog);
+  }
+
+  /** The rules of {@code compatibility=postgresql}, or null. */
+  @Nullable PostgresRules postgres() {
+    return postgres;
+  }
+
+  /** The exception for a statement that has failed. The caller holds the lock. */
+  SQLException failure(RuntimeException cause) {
+    // The driver repeats a request that met the limit of open statements.
+    boolean repeated =
+        cause instanceof DatabaseException known
+            && known.state() == SqlState.CONFIGURATION_LIMIT_EXCEEDED
+            && statements.size() >= limits.get().statements();
+    if (postgres instanceof PostgresRules rules && !repeated) {
+      rules.failed();
+    }
+    return SqlFailures.sql(cause);
+  }
+
+  void commit() {
+    if (postgres instanceof PostgresRules rules) {
+      rules.beforeCommit();
+    }
+    session.commit();
   }
 
   /** Notes how many kinds of values a remote driver knows. */
   void knowsKinds(int count) {
-    extendedKinds = count > ValueKind.INTERVAL.ordinal();
+    if (count <= ValueKind.INTERVAL.ordinal()) {
+      forms = new DriverColumns(session, false);
+    }
   }
 
   /** The session's time zone. */

@@ -11,6 +11,7 @@ import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
+import io.phenixdb.jdbc.value.TypedText;
 import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -18,6 +19,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ final class MetaStatement {
   private final int id;
   private final @Nullable PreparedStatement prepared;
   private final boolean keysWanted;
+  private @Nullable TypedParameters typed;
   private final List<ColumnType> parameters;
   private final ResultColumns preparedColumns;
   private List<ResultColumn> knownColumns = List.of();
@@ -70,7 +73,10 @@ final class MetaStatement {
       PreparedStatement statement = prepare(text.sql(), text.keys(), 0);
       prepared = statement;
       keysWanted = text.keys().wanted();
-      parameters = ColumnTypes.of(statement.parameters(), connection.hasExtendedKinds());
+      parameters = statement.parameters().stream().map(connection.forms()::parameter).toList();
+      if (connection.postgres() != null) {
+        typed = new TypedParameters(connection.session(), statement, preparation(text.keys(), 0));
+      }
       preparedColumns = statement.returnsRows() ? columns(statement.columns()) : ResultColumns.NONE;
     }
     PointQuery query = pointQuery();
@@ -78,10 +84,13 @@ final class MetaStatement {
   }
 
   private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
+    return DeferredStatement.prepare(connection.session(), sql, preparation(keys, timeoutMillis));
+  }
+
+  private Preparation preparation(KeyRequest keys, long timeoutMillis) {
     GeneratedKeys generated =
         keys.wanted() ? new GeneratedKeys(true, keys.columns()) : GeneratedKeys.NONE;
-    return DeferredStatement.prepare(
-        connection.session(), sql, Preparation.repeated(generated, timeoutMillis(timeoutMillis)));
+    return Preparation.repeated(generated, timeoutMillis(timeoutMillis));
   }
 
   int id() {
@@ -104,7 +113,19 @@ final class MetaStatement {
   /** The short way to run it, or null when it is no lookup by a key. */
   @Nullable SingleRowQuery singleRow() {
     PointQuery query = pointQuery();
-    return query == null ? null : new PointRows(query, this::columns, connection::zone);
+    if (query == null) {
+      return null;
+    }
+    PointRows rows = new PointRows(query, this::columns, connection.forms());
+    return typed == null
+        ? rows
+        : values -> needsFullExecution(Arrays.asList(values)) ? null : rows.run(values);
+  }
+
+  /** A lookup by key knows neither typed texts nor aborted transactions. */
+  private boolean needsFullExecution(List<? extends @Nullable Object> values) {
+    return connection.postgres() instanceof PostgresRules rules
+        && (rules.isAborted() || values.stream().anyMatch(TypedText.class::isInstance));
   }
 
   /** Its distribution key, or null. The caller holds the connection's lock. */
@@ -127,7 +148,8 @@ final class MetaStatement {
   @Nullable Lookup lookUp(List<? extends @Nullable Object> values, ExecutionOptions options) {
     if (point == null
         || options.expected() == ExecutionOptions.Expected.COUNT
-        || values.size() != parameters.size()) {
+        || values.size() != parameters.size()
+        || needsFullExecution(values)) {
       return null;
     }
     connection.lock(id);
@@ -152,7 +174,7 @@ final class MetaStatement {
 
   private ResultColumns columns(List<ResultColumn> columns) {
     if (columns != knownColumns && !columns.equals(knownColumns)) {
-      known = ColumnTypes.columns(connection.catalog(), columns, connection.hasExtendedKinds());
+      known = connection.forms().columns(connection.catalog(), columns);
     }
     knownColumns = columns;
     return known;
@@ -164,9 +186,17 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
+      if (typed != null) {
+        return run(
+            typed.statementFor(List.of(values)),
+            TypedParameters.plain(values),
+            options,
+            keysWanted,
+            null);
+      }
       return run(required(), asSent(values), options, keysWanted, null);
     } catch (RuntimeException e) {
-      throw SqlFailures.sql(e);
+      throw connection.failure(e);
     } finally {
       connection.unlock();
     }
@@ -204,7 +234,7 @@ final class MetaStatement {
         throw e;
       }
     } catch (RuntimeException e) {
-      throw SqlFailures.sql(e);
+      throw connection.failure(e);
     } finally {
       connection.unlock();
     }
@@ -221,8 +251,15 @@ final class MetaStatement {
         statement instanceof DeferredStatement deferred ? deferred.typedFor(values) : statement,
         options.expected(),
         keys);
+    PostgresRules rules = connection.postgres();
+    if (rules != null && !rules.admit(statement)) {
+      return new Outcome(0, null, ResultColumns.NONE, false, List.of());
+    }
     Result result =
         statement.execute(values, options.maxRows(), timeoutMillis(options.timeoutMillis()));
+    if (rules != null) {
+      rules.succeeded(statement);
+    }
     List<String> warnings = result.warnings();
     long updateCount = result.updateCount();
     if (result.columns().isEmpty()) {
@@ -257,11 +294,16 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
+      if (typed != null) {
+        return typed
+            .statementFor(values)
+            .executeBatch(values.stream().map(TypedParameters::plain).toList());
+      }
       return required()
           .executeBatch(
               connection.hasSizedIntegers() ? values : values.stream().map(this::asSent).toList());
     } catch (RuntimeException e) {
-      throw SqlFailures.sql(e);
+      throw connection.failure(e);
     } finally {
       connection.unlock();
     }
@@ -296,6 +338,9 @@ final class MetaStatement {
       closeOpen();
       if (prepared != null) {
         prepared.close();
+      }
+      if (typed != null) {
+        typed.close();
       }
     } finally {
       connection.unlock();

@@ -66,7 +66,7 @@ final class OpenResult {
       return batch;
     } catch (RuntimeException e) {
       closeLocked();
-      throw SqlFailures.sql(e);
+      throw connection.failure(e);
     } finally {
       connection.unlock();
     }
@@ -76,11 +76,12 @@ final class OpenResult {
   @Nullable Batch nextForDriver() throws SQLException {
     Batch batch = next();
     if (batch == null
-        || result.columns().stream().noneMatch(column -> DriverColumns.converts(column.type()))) {
+        || result.columns().stream()
+            .noneMatch(column -> connection.forms().converts(column.type()))) {
       return batch;
     }
     try {
-      return DriverColumns.of(batch, connection.zone(), connection.hasExtendedKinds());
+      return connection.forms().convert(batch);
     } catch (RuntimeException e) {
       close();
       throw SqlFailures.sql(e);

@@ -12,10 +12,13 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.storage.error.DatabaseException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +152,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     try {
       return connection.addStatement(id, new MetaStatement.Text(sql, keys));
     } catch (RuntimeException e) {
-      throw SqlFailures.sql(e);
+      throw connection.failure(e);
     } finally {
       connection.unlock();
     }
@@ -164,7 +167,13 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   public void openConnection(ConnectionHandle handle, @Nullable Map<String, String> info) {
     try {
       requirePlace();
-      open(handle, admit(info == null ? Map.of() : info));
+      Map<String, String> given = info == null ? Map.of() : info;
+      ZoneId postgresZone = postgresZone(given);
+      MetaConnection connection = admit(given);
+      open(handle, connection);
+      if (postgresZone != null) {
+        connection.actAsPostgres(postgresZone);
+      }
     } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     } catch (RuntimeException e) {
@@ -183,6 +192,22 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       open(handle, new MetaConnection(database.connect(identity), database, limits, nanoClock));
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
+    }
+  }
+
+  /** The time zone of a client with {@code compatibility=postgresql}; null for any other. */
+  private static @Nullable ZoneId postgresZone(Map<String, String> info) throws SQLException {
+    if (Compatibility.of(info) != Compatibility.POSTGRESQL) {
+      return null;
+    }
+    String zone = info.get(Compatibility.SESSION_ZONE);
+    if (zone == null) {
+      throw SqlErrors.unsupported("compatibility=postgresql without PhenixDB's JDBC driver");
+    }
+    try {
+      return ZoneId.of(zone);
+    } catch (DateTimeException e) {
+      throw SqlErrors.of("22023", "the server does not know the time zone '" + zone + "'", e);
     }
   }
 
@@ -240,7 +265,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       MetaConnection connection = requireConnection(handle.id);
       connection.lock(0);
       try {
-        return SessionProperties.sync(connection.session(), connection.catalog(), change);
+        return SessionProperties.sync(connection, change);
       } finally {
         connection.unlock();
       }
@@ -252,21 +277,28 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   @Override
+  public boolean commitsEachStatement(ConnectionHandle handle) throws SQLException {
+    Session session = requireConnection(handle.id).session();
+    return session.autoCommit() && !session.inTransaction();
+  }
+
+  @Override
   public void commit(ConnectionHandle handle) {
-    inSession(handle, Session::commit);
+    inSession(handle, MetaConnection::commit);
   }
 
   @Override
   public void rollback(ConnectionHandle handle) {
-    inSession(handle, Session::rollback);
+    inSession(handle, connection -> connection.session().rollback());
   }
 
-  private void inSession(ConnectionHandle handle, java.util.function.Consumer<Session> action) {
+  private void inSession(
+      ConnectionHandle handle, java.util.function.Consumer<MetaConnection> action) {
     try {
       MetaConnection connection = requireConnection(handle.id);
       connection.lock(0);
       try {
-        action.accept(connection.session());
+        action.accept(connection);
       } finally {
         connection.unlock();
       }

@@ -40,7 +40,7 @@ final class PointBatch {
     }
     if (query.columns() != described) {
       described = query.columns();
-      converts = described.stream().anyMatch(column -> DriverColumns.converts(column.type()));
+      converts = described.stream().anyMatch(column -> connection.forms().converts(column.type()));
     }
     if (position == PointQuery.ABSENT) {
       return List.of();
@@ -51,7 +51,6 @@ final class PointBatch {
       columns[i] = Objects.requireNonNull(found[i]).gather(positions, 1);
     }
     Batch row = Batch.of(1, columns);
-    return List.of(
-        converts ? DriverColumns.of(row, connection.zone(), connection.hasExtendedKinds()) : row);
+    return List.of(converts ? connection.forms().convert(row) : row);
   }
 }

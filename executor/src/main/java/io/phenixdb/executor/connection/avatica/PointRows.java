@@ -10,11 +10,9 @@ import io.phenixdb.jdbc.value.RowCursor;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PointRows implements SingleRowQuery {
   private final PointQuery query;
   private final Function<List<ResultColumn>, ResultColumns> describe;
-  private final Supplier<ZoneId> zone;
+  private final ValueForms forms;
   private boolean converts;
   private @Nullable List<ResultColumn> described;
   private @Nullable ColumnVector[] columns = {};
@@ -32,10 +30,8 @@ final class PointRows implements SingleRowQuery {
   private Execution.Rows rows = new Execution.Rows(ResultColumns.NONE, row);
 
   PointRows(
-      PointQuery query,
-      Function<List<ResultColumn>, ResultColumns> describe,
-      Supplier<ZoneId> zone) {
-    this.zone = zone;
+      PointQuery query, Function<List<ResultColumn>, ResultColumns> describe, ValueForms forms) {
+    this.forms = forms;
     this.query = query;
     this.describe = describe;
   }
@@ -73,7 +69,7 @@ final class PointRows implements SingleRowQuery {
     row = new Row(result.types());
     rows = new Execution.Rows(result, row);
     described = wanted;
-    converts = wanted.stream().anyMatch(column -> DriverColumns.converts(column.type()));
+    converts = wanted.stream().anyMatch(column -> forms.converts(column.type()));
   }
 
   /** One row of some columns, in the forms that the driver reads. */
@@ -81,8 +77,7 @@ final class PointRows implements SingleRowQuery {
     @Nullable ColumnVector[] single = new ColumnVector[found.length];
     for (int i = 0; i < single.length; i++) {
       ColumnVector value = Objects.requireNonNull(found[i]).gather(new int[] {position}, 1);
-      single[i] =
-          DriverColumns.converts(value.type()) ? DriverColumns.of(value, zone.get()) : value;
+      single[i] = forms.converts(value.type()) ? forms.convert(value) : value;
     }
     return single;
   }

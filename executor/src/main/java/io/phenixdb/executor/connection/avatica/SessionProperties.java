@@ -1,6 +1,8 @@
 package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -10,11 +12,15 @@ import org.apache.calcite.avatica.Meta;
 
 /** Avatica's connection properties as settings of a session. */
 final class SessionProperties {
+  private static final String PUBLIC = PlanningContext.POSTGRES_DEFAULT_SCHEMA;
+
   private SessionProperties() {}
 
   /** Applies what is set in {@code change} and returns all properties as they are then. */
   static Meta.ConnectionProperties sync(
-      Session session, String catalog, Meta.ConnectionProperties change) {
+      MetaConnection connection, Meta.ConnectionProperties change) {
+    Session session = connection.session();
+    PostgresRules postgres = connection.postgres();
     if (change.isReadOnly() != null) {
       session.setReadOnly(change.isReadOnly());
     }
@@ -22,9 +28,15 @@ final class SessionProperties {
       session.setIsolation(isolation(change.getTransactionIsolation()));
     }
     if (change.getSchema() != null) {
-      session.setSchema(change.getSchema());
+      session.setSchema(
+          change.getSchema().equals(PUBLIC) && publicIsAlias(connection)
+              ? Catalog.DEFAULT_SCHEMA
+              : change.getSchema());
     }
     if (change.isAutoCommit() != null && change.isAutoCommit() != session.autoCommit()) {
+      if (postgres != null && change.isAutoCommit()) {
+        postgres.beforeCommit();
+      }
       session.setAutoCommit(change.isAutoCommit());
     }
     ConnectionPropertiesImpl now =
@@ -32,8 +44,12 @@ final class SessionProperties {
             session.autoCommit(),
             session.readOnly(),
             level(session.isolation()),
-            catalog,
-            session.schema());
+            connection.catalog(),
+            postgres != null
+                    && session.schema().equals(Catalog.DEFAULT_SCHEMA)
+                    && publicIsAlias(connection)
+                ? PUBLIC
+                : session.schema());
     now.setDirty(false);
     return now;
   }
@@ -56,5 +72,9 @@ final class SessionProperties {
       case SNAPSHOT -> Connection.TRANSACTION_REPEATABLE_READ;
       case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;
     };
+  }
+
+  private static boolean publicIsAlias(MetaConnection connection) {
+    return !connection.engine().catalog().hasSchema(PUBLIC);
   }
 }

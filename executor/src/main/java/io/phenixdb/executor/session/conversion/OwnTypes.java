@@ -113,6 +113,20 @@ public final class OwnTypes {
         && !(own.kind() == TypeKind.DECIMAL && inferred.is(ExtendedKind.NUMERIC));
   }
 
+  /**
+   * Whether PostgreSQL's assignment cast of a value differs from JDBC's conversion, as in rounding
+   * 2.5.
+   */
+  public static boolean castDiffers(@Nullable Object value, DataType column) {
+    return switch (value) {
+      case Double _, Float _ -> column.kind() != TypeKind.REAL && column.kind() != TypeKind.DOUBLE;
+      case LocalTime _ -> column.is(ExtendedKind.TIMETZ);
+      case OffsetDateTime _ ->
+          column.is(ExtendedKind.TIMETZ) || column.kind() == TypeKind.TIME || Casts.isText(column);
+      case null, default -> false;
+    };
+  }
+
   private static boolean isInterval(DataType type) {
     return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
   }

@@ -1,7 +1,5 @@
-package io.phenixdb.server.postgres.session;
+package io.phenixdb.executor.session;
 
-import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Session;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.planner.plan.command.StatementTag;
 import java.util.LinkedHashMap;
@@ -12,22 +10,22 @@ import java.util.Map;
  * The settings with which a client has connected. As in PostgreSQL, RESET and DISCARD ALL return to
  * them, which connection pools rely on. Confined to the session.
  */
-final class InitialSettings {
+public final class InitialSettings {
   private final Session session;
   private final Map<String, String> values = new LinkedHashMap<>();
 
-  InitialSettings(Session session) {
+  public InitialSettings(Session session) {
     this.session = session;
   }
 
   /** Sets a setting and remembers its value. */
-  void set(String name, String value) {
+  public void set(String name, String value) {
     session.setOption(name, value);
     values.put(name.toLowerCase(Locale.ROOT), value);
   }
 
   /** Sets those again that a statement has reset. */
-  void follow(PreparedStatement succeeded) {
+  public void follow(PreparedStatement succeeded) {
     boolean reset = succeeded.tag().equals(StatementTag.RESET);
     if (!reset && !succeeded.tag().equals(StatementTag.DISCARD)) {
       return;

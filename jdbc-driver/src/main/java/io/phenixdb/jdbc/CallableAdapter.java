@@ -1,0 +1,117 @@
+package io.phenixdb.jdbc;
+
+import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.program.RoutineCall;
+import io.phenixdb.jdbc.value.TargetTypes;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.CallableStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLType;
+import java.sql.Types;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the methods of {@link CallableStatement} to a prepared statement. Each getter of an OUT
+ * parameter is the getter of {@link ResultSet} with the same signature. Confined to a thread.
+ */
+final class CallableAdapter implements InvocationHandler {
+  private final PhenixPreparedStatement statement;
+  private final RoutineCall call;
+
+  /** The registered types of the OUT parameters. */
+  private final Map<Integer, Integer> types = new HashMap<>();
+
+  private CallableAdapter(PhenixPreparedStatement statement, RoutineCall call) {
+    this.statement = statement;
+    this.call = call;
+  }
+
+  static CallableStatement over(PhenixPreparedStatement statement, RoutineCall call) {
+    return (CallableStatement)
+        Proxy.newProxyInstance(
+            CallableAdapter.class.getClassLoader(),
+            new Class<?>[] {CallableStatement.class},
+            new CallableAdapter(statement, call));
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality")
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given)
+      throws Throwable {
+    Object[] arguments = given == null ? new Object[0] : given;
+    String name = method.getName();
+    if (name.equals("equals")) {
+      return proxy == arguments[0];
+    }
+    if (method.getDeclaringClass() == java.sql.Wrapper.class
+        && arguments[0] instanceof Class<?> wanted
+        && wanted.isInstance(proxy)) {
+      return name.equals("unwrap") ? proxy : true;
+    }
+    if (name.equals("addBatch") && call.hasOutParameters()) {
+      throw SqlErrors.unsupported("a batch of calls with OUT parameters");
+    }
+    try {
+      return method.getDeclaringClass() == CallableStatement.class
+          ? invokeOwn(method, arguments)
+          : method.invoke(statement, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
+
+  private @Nullable Object invokeOwn(Method method, Object[] arguments)
+      throws SQLException, ReflectiveOperationException {
+    statement.checkOpen();
+    if (method.getName().equals("wasNull")) {
+      return call.outRow().cursor().wasNull();
+    }
+    if (!(arguments[0] instanceof Integer index)) {
+      throw SqlErrors.unsupported("access to a parameter by its name");
+    }
+    if (method.getName().equals("registerOutParameter")) {
+      int type =
+          arguments[1] instanceof Integer number
+              ? number
+              : TargetTypes.number((SQLType) arguments[1]);
+      if (type == Types.REF_CURSOR) {
+        throw SqlErrors.unsupported("a REF_CURSOR parameter");
+      }
+      call.register(index);
+      types.put(index, type);
+      return null;
+    }
+    int column = call.column(index);
+    ResultSet row =
+        PhenixResultSet.of(statement.owner, call.outRow().columns(), call.outRow().cursor());
+    if (method.getName().equals("getObject") && arguments.length == 1) {
+      return asRegistered(row, column, types.getOrDefault(index, Types.OTHER));
+    }
+    arguments[0] = column;
+    return ResultSet.class
+        .getMethod(method.getName(), method.getParameterTypes())
+        .invoke(row, arguments);
+  }
+
+  private static @Nullable Object asRegistered(ResultSet row, int column, int type)
+      throws SQLException {
+    return switch (type) {
+      case Types.TINYINT, Types.SMALLINT, Types.INTEGER -> row.getObject(column, Integer.class);
+      case Types.BIGINT -> row.getObject(column, Long.class);
+      case Types.REAL -> row.getObject(column, Float.class);
+      case Types.FLOAT, Types.DOUBLE -> row.getObject(column, Double.class);
+      case Types.DECIMAL, Types.NUMERIC -> row.getBigDecimal(column);
+      case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR -> row.getString(column);
+      case Types.DATE -> row.getDate(column);
+      case Types.TIME -> row.getTime(column);
+      case Types.TIMESTAMP -> row.getTimestamp(column);
+      default -> row.getObject(column);
+    };
+  }
+}

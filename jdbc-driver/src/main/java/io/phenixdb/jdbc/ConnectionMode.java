@@ -1,0 +1,77 @@
+package io.phenixdb.jdbc;
+
+import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.remote.RoutingMode;
+import io.phenixdb.jdbc.url.Compatibility;
+import io.phenixdb.jdbc.url.ConnectionProperty;
+import io.phenixdb.jdbc.value.ReportedTypes;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TimeZone;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties that change how a connection behaves.
+ *
+ * @param isolation the level that the connection starts with, or null for the database's default
+ * @param multiQueries whether one text may hold several statements
+ * @param encrypted whether the driver encrypts columns
+ */
+record ConnectionMode(
+    ReportedTypes types, @Nullable Integer isolation, boolean multiQueries, boolean encrypted) {
+  /** Adds the defaults that {@code compatibility} gives other properties. */
+  static void addDefaults(Properties properties) throws SQLException {
+    if (Compatibility.of(properties) == Compatibility.POSTGRESQL) {
+      properties.putIfAbsent(ConnectionProperty.PRODUCT_NAME.propertyName(), "PostgreSQL");
+      properties.putIfAbsent(ConnectionProperty.DEFAULT_ISOLATION.propertyName(), "read_committed");
+      properties.putIfAbsent(ConnectionProperty.ALLOW_MULTI_QUERIES.propertyName(), "true");
+      properties.putIfAbsent(ConnectionProperty.ROUTING.propertyName(), "off");
+      TimeZone zone =
+          Objects.requireNonNullElseGet(
+              ConnectionProperty.TIME_ZONE.zone(properties), TimeZone::getDefault);
+      properties.setProperty(Compatibility.SESSION_ZONE, zone.toZoneId().getId());
+    }
+  }
+
+  /** Reads the properties; 08001 for an invalid value, 0A000 for an unsupported combination. */
+  static ConnectionMode of(Properties properties) throws SQLException {
+    boolean postgres = Compatibility.of(properties) == Compatibility.POSTGRESQL;
+    boolean plain = ConnectionProperty.PLAIN_TYPES.flag(properties);
+    boolean multiQueries = ConnectionProperty.ALLOW_MULTI_QUERIES.flag(properties);
+    boolean encrypted = !ConnectionProperty.ENCRYPTED_COLUMNS.in(properties).isEmpty();
+    if (postgres && (plain || encrypted || RoutingMode.of(properties) != RoutingMode.OFF)) {
+      throw SqlErrors.unsupported(
+          "compatibility=postgresql with plainTypes, encryptedColumns or routing");
+    }
+    if (multiQueries && encrypted) {
+      throw SqlErrors.unsupported("allowMultiQueries with encryptedColumns");
+    }
+    return new ConnectionMode(
+        postgres ? ReportedTypes.POSTGRESQL : plain ? ReportedTypes.PLAIN : ReportedTypes.EXACT,
+        level(ConnectionProperty.DEFAULT_ISOLATION.in(properties)),
+        multiQueries,
+        encrypted);
+  }
+
+  private static @Nullable Integer level(String name) throws SQLException {
+    return switch (name.strip().toLowerCase(Locale.ROOT).replace(' ', '_')) {
+      case "" -> null;
+      case "read_committed" -> Connection.TRANSACTION_READ_COMMITTED;
+      case "repeatable_read" -> Connection.TRANSACTION_REPEATABLE_READ;
+      case "serializable" -> Connection.TRANSACTION_SERIALIZABLE;
+      default ->
+          throw SqlErrors.of(
+              "08001",
+              "property defaultIsolation is '"
+                  + name
+                  + "'; it may be read_committed, repeatable_read or serializable");
+    };
+  }
+
+  boolean isPostgres() {
+    return types == ReportedTypes.POSTGRESQL;
+  }
+}

@@ -1,0 +1,117 @@
+package io.phenixdb.jdbc.program;
+
+import io.phenixdb.jdbc.spi.Execution;
+import io.phenixdb.jdbc.spi.KeyRequest;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several statements in one text. As in PostgreSQL, those outside of an explicit transaction share
+ * an implicit one. Immutable.
+ */
+public final class Script implements Program {
+  private static final Execution DONE = new Execution(0, null, false, List.of());
+  private final SqlText text;
+  private final List<Range> statements;
+  private final KeyRequest keys;
+
+  /** The tokens of a statement. */
+  private record Range(int from, int to) {}
+
+  private Script(SqlText text, List<Range> statements, KeyRequest keys) {
+    this.text = text;
+    this.statements = statements;
+    this.keys = keys;
+  }
+
+  /** The script in a text, or null if the text is exactly one statement. */
+  public static @Nullable Script of(String sql, KeyRequest keys) {
+    if (sql.indexOf(';') < 0 && !sql.isEmpty() && Character.isLetter(sql.charAt(0))) {
+      return null;
+    }
+    SqlText text = new SqlText(sql);
+    if (text.is(0, "copy") && text.is(text.find(0, "stdin", ";"), "stdin")) {
+      return null; // Its rows follow the semicolon.
+    }
+    List<Range> statements = new ArrayList<>();
+    for (int from = 0, to; from < text.size(); from = to + 1) {
+      to = text.find(from, ";");
+      if (to > from) {
+        statements.add(new Range(from, to));
+      }
+    }
+    return statements.size() == 1 ? null : new Script(text, statements, keys);
+  }
+
+  /**
+   * Makes all columns the generated keys of a statement unless it names some, as PostgreSQL's
+   * driver does.
+   */
+  public static String returningAll(String sql, KeyRequest keys) {
+    if (!keys.equals(KeyRequest.ALL)) {
+      return sql;
+    }
+    SqlText text = new SqlText(sql);
+    int verb = text.is(0, "with") ? text.find(0, "select", "insert", "update", "delete") : 0;
+    int end = text.find(0, "returning", ";");
+    return text.is(verb, "insert", "update", "delete") && end >= text.size() - 1
+        ? text.text(0, end) + " RETURNING *"
+        : sql;
+  }
+
+  @Override
+  public int parameterCount() {
+    return text.parameters(0, text.size());
+  }
+
+  @Override
+  public List<Execution> run(Steps steps, Map<Integer, @Nullable Object> values)
+      throws SQLException {
+    List<Execution> results = new ArrayList<>();
+    boolean open = false;
+    boolean implicit = false;
+    int used = 0;
+    try {
+      for (Range statement : statements) {
+        int from = statement.from();
+        String sql = text.text(from, statement.to());
+        boolean begins = text.is(from, "begin", "start");
+        boolean ends = text.is(from, "commit", "end", "rollback", "abort");
+        if (begins && implicit) {
+          results.add(makeExplicit(steps, statement));
+        } else {
+          if (!open && !begins && !ends) {
+            implicit = steps.begin();
+          }
+          // Without values, a question mark can only be an operator.
+          int count = values.isEmpty() ? 0 : text.parameters(from, statement.to());
+          results.add(steps.run(sql, Steps.slice(values, used, count), keys));
+          used += count;
+        }
+        boolean toSavepoint = text.is(text.find(from, "to", ";"), "to");
+        open = !ends || (open && toSavepoint);
+        implicit &= open && !begins;
+      }
+    } catch (SQLException | RuntimeException e) {
+      if (implicit) {
+        steps.rollBackAfter(e);
+      }
+      throw e;
+    }
+    if (implicit) {
+      steps.control("COMMIT");
+    }
+    return results.isEmpty() ? List.of(DONE) : results;
+  }
+
+  /** Applies the modes of a BEGIN to the implicit transaction. */
+  private Execution makeExplicit(Steps steps, Range begin) throws SQLException {
+    int modes = begin.from() + (text.is(begin.from() + 1, "transaction", "work") ? 2 : 1);
+    return modes < begin.to()
+        ? steps.control("SET TRANSACTION " + text.text(modes, begin.to()))
+        : DONE;
+  }
+}

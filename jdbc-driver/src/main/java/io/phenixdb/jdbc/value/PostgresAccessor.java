@@ -1,0 +1,134 @@
+package io.phenixdb.jdbc.value;
+
+import java.sql.Array;
+import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Types;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Calendar;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads PostgreSQL's text of a value, or the bytes of a {@code bytea}, as PostgreSQL's driver does.
+ */
+final class PostgresAccessor extends TextAccessor {
+
+  private final PgType postgres;
+
+  PostgresAccessor(
+      ColumnType type, PgType postgres, ColumnSource source, @Nullable RowCursor cursor) {
+    super(type, source, cursor);
+    this.postgres = postgres;
+  }
+
+  @Override
+  Object readObject() throws SQLException {
+    return switch (postgres.jdbcType()) {
+      case Types.BIT -> readText().length() == 1 ? readBoolean() : other();
+      case Types.SMALLINT, Types.INTEGER -> getInt();
+      case Types.BIGINT -> readLong();
+      case Types.REAL -> Float.valueOf(readText());
+      case Types.DOUBLE -> readDouble();
+      case Types.NUMERIC -> new NumericAccessor(type, source, null).readObject();
+      case Types.CHAR, Types.VARCHAR -> readText();
+      case Types.BINARY -> readBytes();
+      case Types.DATE -> Objects.requireNonNull(getDate(null));
+      case Types.TIME -> readSqlTime(null);
+      case Types.TIMESTAMP -> Objects.requireNonNull(getTimestamp(null));
+      case Types.ARRAY -> readArray();
+      default -> postgres.name().equals("uuid") ? readUuid() : other();
+    };
+  }
+
+  private Object other() throws SQLException {
+    return PostgresObjects.create(
+        PostgresObjects.classOf(postgres.name()), postgres.name(), readText());
+  }
+
+  @Override
+  String readText() {
+    return type.kind() == ValueKind.VARBINARY
+        ? "\\x" + HexFormat.of().formatHex(source.bytes())
+        : source.text();
+  }
+
+  @Override
+  byte[] readBytes() throws SQLException {
+    if (type.kind() == ValueKind.VARBINARY) {
+      return source.bytes();
+    }
+    return postgres.jdbcType() == Types.BINARY
+        ? HexFormat.of().parseHex(source.text().substring(2))
+        : super.readBytes();
+  }
+
+  @Override
+  boolean isInstant() {
+    return postgres.name().equals("timestamptz");
+  }
+
+  @Override
+  OffsetDateTime readOffsetDateTime() throws SQLException {
+    if (postgres.jdbcType() != Types.TIMESTAMP || SqlTimes.isInfinite(readDate())) {
+      return super.readOffsetDateTime();
+    }
+    return isInstant()
+        ? super.readOffsetDateTime().withOffsetSameInstant(ZoneOffset.UTC)
+        : readDateTime().atOffset(ZoneOffset.UTC);
+  }
+
+  /** A value with an offset keeps it, and only its date is replaced. */
+  @Override
+  Time readSqlTime(@Nullable Calendar calendar) throws SQLException {
+    DatetimeText fields = datetime();
+    LocalTime time = fields.dateTime().toLocalTime();
+    ZoneOffset offset = fields.offset();
+    return offset == null
+        ? SqlTimes.toTime(time, calendar)
+        : new Time(time.atDate(LocalDate.EPOCH).toInstant(offset).toEpochMilli());
+  }
+
+  @Override
+  Array readArray() throws SQLException {
+    return postgres.array() ? attached(array(readText())) : super.readArray();
+  }
+
+  @Override
+  float[] readVector() throws SQLException {
+    if (!postgres.array()) {
+      return super.readVector();
+    }
+    return new TextAccessor(
+            type, new TextSource(() -> readText().replace('{', '[').replace('}', ']')), null)
+        .readVector();
+  }
+
+  private MemoryArray array(String literal) throws SQLException {
+    PgType element = postgres.elementType();
+    ColumnType elementType = type.as(element);
+    Class<?> wanted =
+        switch (element.name()) {
+          case "numeric", "bit" -> Object.class; // NaN and longer bit strings have other classes.
+          case "hstore" -> PostgresObjects.OBJECT;
+          default -> element.elementClass();
+        };
+    List<@Nullable String> parts = PostgresLiterals.elements(literal);
+    @Nullable String[] texts = new @Nullable String[parts.size()];
+    @Nullable Object[] values = new @Nullable Object[parts.size()];
+    for (int i = 0; i < values.length; i++) {
+      String text = parts.get(i);
+      texts[i] = text;
+      values[i] =
+          text != null && literal.startsWith("{{")
+              ? array(text)
+              : of(elementType, new TextSource(() -> text), null).getObject(wanted);
+    }
+    return new MemoryArray(elementType, values, texts, literal);
+  }
+}

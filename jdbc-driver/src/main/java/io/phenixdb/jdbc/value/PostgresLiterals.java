@@ -1,0 +1,81 @@
+package io.phenixdb.jdbc.value;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** PostgreSQL's text forms of arrays and of hstore. It reads only what the database writes. */
+final class PostgresLiterals {
+  private PostgresLiterals() {}
+
+  /** The elements of an array. Inner arrays keep their braces. */
+  static List<@Nullable String> elements(String array) {
+    return split(array.substring(1, array.length() - 1), ",");
+  }
+
+  static Map<@Nullable String, @Nullable String> pairs(String hstore) {
+    List<@Nullable String> parts = split(hstore, ", =>");
+    Map<@Nullable String, @Nullable String> pairs = new HashMap<>();
+    for (int i = 0; i < parts.size(); i += 2) {
+      pairs.put(parts.get(i), parts.get(i + 1));
+    }
+    return pairs;
+  }
+
+  static String array(@Nullable Object[] values) {
+    StringJoiner text = new StringJoiner(",", "{", "}");
+    for (Object value : values) {
+      text.add(quoted(value));
+    }
+    return text.toString();
+  }
+
+  static String hstore(Map<?, ?> pairs) {
+    StringJoiner text = new StringJoiner(", ");
+    pairs.forEach((key, value) -> text.add(quoted(key) + "=>" + quoted(value)));
+    return text.toString();
+  }
+
+  private static String quoted(@Nullable Object value) {
+    return value == null
+        ? "NULL"
+        : '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  private static List<@Nullable String> split(String text, String separators) {
+    List<@Nullable String> parts = new ArrayList<>();
+    boolean quoted = false;
+    int depth = 0;
+    int start = 0;
+    for (int at = 0; at <= text.length(); at++) {
+      char c = at < text.length() ? text.charAt(at) : ',';
+      if (c == '\\') {
+        at++;
+      } else if (c == '"') {
+        quoted = !quoted;
+      } else if (!quoted && (c == '{' || c == '}')) {
+        depth += c == '{' ? 1 : -1;
+      } else if (!quoted && depth == 0 && separators.indexOf(c) >= 0) {
+        if (at > start) {
+          parts.add(unquoted(text.substring(start, at)));
+        }
+        start = at + 1;
+      }
+    }
+    return parts;
+  }
+
+  private static @Nullable String unquoted(String part) {
+    if (!part.startsWith("\"")) {
+      return part.equals("NULL") ? null : part;
+    }
+    StringBuilder text = new StringBuilder();
+    for (int at = 1; at < part.length() - 1; at++) {
+      text.append(part.charAt(part.charAt(at) == '\\' ? ++at : at));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,103 @@
+package io.phenixdb.jdbc.value;
+
+import io.phenixdb.jdbc.error.SqlErrors;
+import java.sql.Array;
+import java.sql.SQLException;
+import java.time.OffsetTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts to and from pgjdbc's {@code PGobject}, by reflection, because the driver does not depend
+ * on pgjdbc. Stateless.
+ */
+public final class PostgresObjects {
+  private static final String PG_OBJECT = "org.postgresql.util.PGobject";
+  static final Class<?> OBJECT = load(PG_OBJECT);
+  private static final Class<?> INTERVAL = load("org.postgresql.util.PGInterval");
+
+  private PostgresObjects() {}
+
+  /** A class of pgjdbc, or {@code String} if it is not on the class path. */
+  private static Class<?> load(String name) {
+    try {
+      return Class.forName(name);
+    } catch (ClassNotFoundException absent) {
+      return String.class;
+    }
+  }
+
+  /** The class for values of a type that JDBC does not know. */
+  static Class<?> classOf(String type) {
+    return switch (type) {
+      case "interval" -> INTERVAL;
+      case "hstore" -> Map.class;
+      default -> OBJECT;
+    };
+  }
+
+  static boolean isObjectClass(@Nullable Class<?> type) {
+    return type != null
+        && (type.getName().equals(PG_OBJECT) || isObjectClass(type.getSuperclass()));
+  }
+
+  /** A value as an instance of {@link #classOf}, or of a subclass of {@code PGobject}. */
+  static Object create(Class<?> wanted, String type, String text) throws SQLException {
+    if (!isObjectClass(wanted)) {
+      return wanted == Map.class ? PostgresLiterals.pairs(text) : text;
+    }
+    try {
+      Object object = wanted.getConstructor().newInstance();
+      wanted.getMethod("setType", String.class).invoke(object, type);
+      wanted.getMethod("setValue", String.class).invoke(object, text);
+      return object;
+    } catch (ReflectiveOperationException e) {
+      throw SqlErrors.of(
+          "22018", "a value of type " + type + " cannot be read as " + wanted.getName(), e);
+    }
+  }
+
+  /**
+   * A {@link TypedText} for a parameter that only PostgreSQL's driver takes; else the value itself.
+   */
+  public static @Nullable Object parameter(@Nullable Object value) throws SQLException {
+    if (value instanceof Map<?, ?> pairs) {
+      return new TypedText("hstore", PostgresLiterals.hstore(pairs));
+    }
+    if (value instanceof OffsetTime time) {
+      return new TypedText("timetz", DateTimeFormatter.ISO_OFFSET_TIME.format(time));
+    }
+    TypedText whole = value instanceof MemoryArray array ? array.asText() : null;
+    if (whole != null) {
+      return whole;
+    }
+    if (value instanceof Array array) {
+      return parameter(array.getArray());
+    }
+    if (value instanceof Object[] || value instanceof float[]) {
+      @Nullable Object[] elements = new @Nullable Object[java.lang.reflect.Array.getLength(value)];
+      for (int i = 0; i < elements.length; i++) {
+        Object element = parameter(java.lang.reflect.Array.get(value, i));
+        elements[i] = element instanceof TypedText typed ? typed.text() : element;
+      }
+      return elements;
+    }
+    return value != null && isObjectClass(value.getClass()) ? typedText(value) : value;
+  }
+
+  private static @Nullable TypedText typedText(Object object) throws SQLException {
+    // A subclass need not be public.
+    Class<?> base = object.getClass();
+    while (!base.getName().equals(PG_OBJECT)) {
+      base = base.getSuperclass();
+    }
+    try {
+      String text = (String) base.getMethod("getValue").invoke(object);
+      String type = String.valueOf(base.getMethod("getType").invoke(object));
+      return text == null ? null : new TypedText(PgType.named(type).name(), text);
+    } catch (ReflectiveOperationException e) {
+      throw SqlErrors.of("22023", "the PGobject has no readable type and value", e);
+    }
+  }
+}
