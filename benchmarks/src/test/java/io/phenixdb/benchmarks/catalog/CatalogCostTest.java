@@ -19,6 +19,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Work is counted in allocated bytes, which do not depend on the load of the machine. */
 @Tag("long")
 class CatalogCostTest {
+  private static final List<CatalogTask> RARER_DEFINITIONS =
+      List.of(
+          CatalogTask.sql("role", "CREATE ROLE extra", "DROP OWNED BY extra", "DROP ROLE extra"),
+          CatalogTask.sql(
+              "schema name", "CREATE SCHEMA a", "ALTER SCHEMA a RENAME TO b", "DROP SCHEMA b"),
+          CatalogTask.sql(
+              "column of partitions",
+              "ALTER TABLE event ADD extra INT",
+              "ALTER TABLE event DROP extra"),
+          CatalogTask.sql(
+              "attached partition",
+              "CREATE TABLE extra (n INT)",
+              "ALTER TABLE event ATTACH PARTITION extra FOR VALUES FROM (-1) TO (0)",
+              "ALTER TABLE event DETACH PARTITION extra",
+              "DROP TABLE extra"));
+
   /**
    * After DDL, the ways in which psql, pgjdbc and object-relational mappers pass keys between
    * system tables.
@@ -113,7 +129,8 @@ class CatalogCostTest {
               CatalogTask.DEFINITIONS,
               CatalogTask.REFLECTIONS,
               CatalogTask.AFTER_CHANGES,
-              List.of(CLIENTS))) {
+              List.of(CLIENTS),
+              RARER_DEFINITIONS)) {
         for (CatalogTask task : tasks) {
           CatalogTask.Costs bytes =
               task.measure(small, large, 7, threads::getCurrentThreadAllocatedBytes);

@@ -82,7 +82,8 @@ final class PartitionList extends AbstractList<Partition> {
         partition != null
             && (partition.isDefault()
                 || partition.partitioning() != null
-                || !partition.checks().isEmpty());
+                || !partition.checks().isEmpty()
+                || !partition.notNull().isEmpty());
     return new PartitionList(
         byNumber.with(number, partition),
         numberOfView.with(viewId, partition == null ? null : number),

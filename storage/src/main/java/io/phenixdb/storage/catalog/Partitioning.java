@@ -76,6 +76,12 @@ public record Partitioning(
       this(viewId, values, to, null, List.of(), List.of(), List.of());
     }
 
+    /** This partition and all below it. */
+    public Stream<Partition> tree() {
+      return Stream.concat(
+          Stream.of(this), partitioning == null ? Stream.empty() : partitioning.all());
+    }
+
     /** Whether it takes the rows that no other partition takes. */
     public boolean isDefault() {
       return values.isEmpty();
@@ -114,9 +120,38 @@ public record Partitioning(
     return PartitionList.of(partitions);
   }
 
-  /** The default partition, and those with partitions or checks of their own. */
+  /** The default partition, and those with partitions or constraints of their own. */
   public List<Partition> special() {
     return list().special();
+  }
+
+  /** The {@link #special} partitions at any depth, each before its own. */
+  public Stream<Partition> allSpecial() {
+    return special().stream()
+        .flatMap(each ->
+            Stream.concat(
+                Stream.of(each),
+                Stream.ofNullable(each.partitioning()).flatMap(Partitioning::allSpecial)));
+  }
+
+  /** The default partitions and all below them. Their conditions follow from the other bounds. */
+  public Stream<Partition> defaults() {
+    return allSpecial().filter(Partition::isDefault).flatMap(Partition::tree).distinct();
+  }
+
+  /** The same with each of the {@link #allSpecial} partitions changed. */
+  public Partitioning mapSpecial(UnaryOperator<Partition> change) {
+    PartitionList changed = list();
+    for (Partition each : special()) {
+      changed =
+          changed.with(
+              each.viewId(),
+              change.apply(
+                  each.partitioning() == null
+                      ? each
+                      : each.with(each.partitioning().mapSpecial(change))));
+    }
+    return with(changed);
   }
 
   /** Whether this level has a default partition. */

@@ -318,6 +318,7 @@ public final class ChangeBinder {
       if (after.table(id) instanceof TableDefinition table
           && before.table(id) instanceof TableDefinition old) {
         if (table.partitioning() != null
+            && !PartitionViews.areSame(old, table)
             && (!old.name().equals(table.name())
                 || !old.visibleColumns().equals(table.visibleColumns())
                 || bindings.keySet().stream().anyMatch(text -> text.ownerId() == id))) {

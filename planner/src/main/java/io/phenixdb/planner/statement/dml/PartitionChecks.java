@@ -35,7 +35,7 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
       checks.add(within(named));
     }
     for (Partitioning.Partition partition :
-        Objects.requireNonNull(table.partitioning()).all().toList()) {
+        Objects.requireNonNull(table.partitioning()).allSpecial().toList()) {
       UnaryOperator<SqlNode> own =
           condition -> Trees.when(overKeys(conditions.within(partition.viewId())), condition, null);
       for (ColumnDefinition column : table.columns()) {

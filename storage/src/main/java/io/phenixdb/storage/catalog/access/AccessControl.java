@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +42,27 @@ public final class AccessControl {
 
   /** No role: everything is allowed. */
   public static final AccessControl OPEN =
-      new AccessControl(PersistentMap.empty(), PersistentMap.empty(), List.of(), null);
+      new AccessControl(
+          PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), List.of(), null);
 
   private final PersistentMap<String, RoleDefinition> roles;
   private final PersistentMap<SecuredObject, AccessList> lists;
+
+  /** The objects that a role owns, or on which it is a grantee or a grantor. */
+  private final PersistentMap<String, PersistentMap<SecuredObject, SecuredObject>> byRole;
+
   private final List<TokenDefinition> tokens;
   private final @Nullable Consumer<Function<AccessControl, ?>> observer;
 
   private AccessControl(
       PersistentMap<String, RoleDefinition> roles,
       PersistentMap<SecuredObject, AccessList> lists,
+      PersistentMap<String, PersistentMap<SecuredObject, SecuredObject>> byRole,
       List<TokenDefinition> tokens,
       @Nullable Consumer<Function<AccessControl, ?>> observer) {
     this.roles = roles;
     this.lists = lists;
+    this.byRole = byRole;
     this.tokens = List.copyOf(tokens);
     this.observer = observer;
   }
@@ -70,12 +78,17 @@ public final class AccessControl {
     for (RoleDefinition role : roles) {
       byName = byName.with(role.name(), role);
     }
-    AccessControl all = new AccessControl(byName, OPEN.lists, tokens, null);
+    AccessControl all = new AccessControl(byName, OPEN.lists, OPEN.byRole, tokens, null);
     for (ObjectOwner owner : owners) {
       all = all.with(owner.object(), new AccessList(owner.owner(), List.of(), false));
     }
-    for (PrivilegeGrant grant : grants) {
-      all = all.with(grant.object(), all.on(grant.object()).with(grant));
+    for (var group :
+        grants.stream().collect(Collectors.groupingBy(PrivilegeGrant::object)).entrySet()) {
+      AccessList list = all.on(group.getKey());
+      for (PrivilegeGrant grant : group.getValue()) {
+        list = list.with(grant);
+      }
+      all = all.with(group.getKey(), list);
     }
     for (SecuredObject object : restricted) {
       all = all.withRestriction(object, true);
@@ -86,7 +99,7 @@ public final class AccessControl {
   /** A copy that reports each lookup, so that it can be repeated on another version. */
   public AccessControl observedBy(Consumer<Function<AccessControl, ?>> lookups) {
     return new AccessControl(
-        roles, lists, tokens, observer == null ? lookups : observer.andThen(lookups));
+        roles, lists, byRole, tokens, observer == null ? lookups : observer.andThen(lookups));
   }
 
   /** Every decision reads the fields through this. */
@@ -120,6 +133,16 @@ public final class AccessControl {
   /** The owner of an object and the privileges on it. */
   public AccessList on(SecuredObject object) {
     return read(all -> all.lists.getOrDefault(object, AccessList.DEFAULT));
+  }
+
+  /** The objects that some roles own, or on which they are grantees or grantors. */
+  public List<SecuredObject> objectsOf(List<String> names) {
+    return names.stream()
+        .flatMap(role ->
+            read(all -> all.byRole.getOrDefault(role, PersistentMap.empty())).keySet().stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** The grants on all objects. */
@@ -205,7 +228,8 @@ public final class AccessControl {
 
   /** With a role made or replaced. */
   public AccessControl withRole(RoleDefinition role) {
-    AccessControl after = new AccessControl(roles.with(role.name(), role), lists, tokens, observer);
+    AccessControl after =
+        new AccessControl(roles.with(role.name(), role), lists, byRole, tokens, observer);
     for (RoleDefinition.Membership membership : role.memberOf()) {
       if (after.role(membership.role()) == null) {
         throw unknown(membership.role());
@@ -229,11 +253,7 @@ public final class AccessControl {
     if (role(name) == null) {
       throw unknown(name);
     }
-    boolean used =
-        owners().stream().anyMatch(owner -> owner.owner().equals(name))
-            || grants().stream()
-                .anyMatch(grant -> grant.grantee().equals(name) || grant.grantor().equals(name));
-    if (used) {
+    if (!objectsOf(List.of(name)).isEmpty()) {
       throw new DatabaseException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "role "
@@ -254,6 +274,7 @@ public final class AccessControl {
     return new AccessControl(
         changed,
         lists,
+        byRole,
         tokens().stream().filter(token -> !token.role().equals(name)).toList(),
         observer);
   }
@@ -261,10 +282,10 @@ public final class AccessControl {
   /** With the types and collations of a role passed to the superusers. */
   public AccessControl withoutInferredOwner(String name) {
     AccessControl rest = this;
-    for (ObjectOwner each : owners()) {
-      if (each.owner().equals(name) && !each.object().kind().hasOwnerInOldFormats()) {
-        AccessList old = on(each.object());
-        rest = rest.with(each.object(), new AccessList(NO_USER, old.grants(), old.restricted()));
+    for (SecuredObject object : objectsOf(List.of(name))) {
+      AccessList old = on(object);
+      if (old.owner().equals(name) && !object.kind().hasOwnerInOldFormats()) {
+        rest = rest.with(object, new AccessList(NO_USER, old.grants(), old.restricted()));
       }
     }
     return rest;
@@ -340,7 +361,11 @@ public final class AccessControl {
           SqlState.UNDEFINED_OBJECT, "token " + token.parent() + " was revoked");
     }
     return new AccessControl(
-        roles, lists, Stream.concat(tokens().stream(), Stream.of(token)).toList(), observer);
+        roles,
+        lists,
+        byRole,
+        Stream.concat(tokens().stream(), Stream.of(token)).toList(),
+        observer);
   }
 
   /** Without a token and the tokens that derive from it. */
@@ -349,6 +374,7 @@ public final class AccessControl {
     return new AccessControl(
         roles,
         lists,
+        byRole,
         tokens().stream().filter(token -> !family.contains(token.name())).toList(),
         observer);
   }
@@ -371,8 +397,24 @@ public final class AccessControl {
   }
 
   private AccessControl with(SecuredObject object, AccessList list) {
+    Set<String> before = lists.getOrDefault(object, AccessList.DEFAULT).roles();
+    Set<String> after = list.roles();
+    var index = byRole;
+    for (String role : Stream.concat(before.stream(), after.stream()).toList()) {
+      if (before.contains(role) != after.contains(role)) {
+        var objects =
+            index
+                .getOrDefault(role, PersistentMap.empty())
+                .with(object, after.contains(role) ? object : null);
+        index = index.with(role, objects.isEmpty() ? null : objects);
+      }
+    }
     return new AccessControl(
-        roles, lists.with(object, list.equals(AccessList.DEFAULT) ? null : list), tokens, observer);
+        roles,
+        lists.with(object, list.equals(AccessList.DEFAULT) ? null : list),
+        index,
+        tokens,
+        observer);
   }
 
   private static DatabaseException unknown(String role) {

@@ -1,7 +1,9 @@
 package io.phenixdb.storage.catalog.access;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The owner of an object and the privileges on it.
@@ -59,5 +61,16 @@ public record AccessList(String owner, List<PrivilegeGrant> grants, boolean rest
   private static boolean isDefault(PrivilegeGrant grant) {
     return grant.grantee().equals(AccessControl.PUBLIC)
         && grant.privilege() == grant.object().publicPrivilege();
+  }
+
+  /** The owner, the grantees and the grantors. */
+  Set<String> roles() {
+    Set<String> names = new HashSet<>(List.of(owner));
+    for (PrivilegeGrant grant : grants) {
+      names.add(grant.grantee());
+      names.add(grant.grantor());
+    }
+    names.remove(AccessControl.NO_USER);
+    return names;
   }
 }

@@ -108,7 +108,10 @@ public final class GrantPlanner {
 
   /** Revokes what was granted to some roles, and what they have granted. */
   List<CatalogChange> revokeAll(List<String> roles, SqlNode place) {
-    for (PrivilegeGrant grant : access.grants()) {
+    for (PrivilegeGrant grant :
+        access.objectsOf(roles).stream()
+            .flatMap(each -> access.on(each).grants().stream())
+            .toList()) {
       if (roles.contains(grant.grantee()) || roles.contains(grant.grantor())) {
         revoke(
             new PrivilegeGrant(

@@ -75,9 +75,8 @@ public final class OwnerPlanner {
   public Command plan(OwnedStatement statement) {
     List<String> roles = statement.roles().stream().map(this::ownRole).toList();
     List<SecuredObject> objects =
-        access.owners().stream()
-            .filter(each -> roles.contains(each.owner()))
-            .map(ObjectOwner::object)
+        access.objectsOf(roles).stream()
+            .filter(each -> roles.contains(access.owner(each)))
             .toList();
     if (statement.newOwner() != null) {
       String owner = ownRole(statement.newOwner());

@@ -156,7 +156,7 @@ public record DropColumnPlanner(DdlScope scope) {
     draft.checks.removeIf(check -> scope.definitions().reads(draft.id, check.sql(), column.name()));
     if (draft.partitioning != null) {
       draft.partitioning =
-          draft.partitioning.map(partition ->
+          draft.partitioning.mapSpecial(partition ->
               partition.withConstraints(
                   partition.checks().stream()
                       .filter(

@@ -297,7 +297,7 @@ public final class DropSet {
         draft.checks.removeIf(stays.negate());
         if (draft.partitioning != null) {
           draft.partitioning =
-              draft.partitioning.map(each ->
+              draft.partitioning.mapSpecial(each ->
                   each.withConstraints(
                       each.checks().stream().filter(stays).toList(), each.notNull()));
         }

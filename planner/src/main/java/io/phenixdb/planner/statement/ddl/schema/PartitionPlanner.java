@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -185,8 +186,9 @@ public final class PartitionPlanner {
         "its rows are not all within the bound, or the default partition has such",
         computed -> {
           Partition partition = attached.as(computed);
+          Stream<Partition> moved = Stream.concat(partition.tree(), level.defaults());
           List<CatalogChange> views =
-              new ArrayList<>(PartitionViews.changes(with(partition), scope.catalog()));
+              new ArrayList<>(PartitionViews.changes(with(partition), moved, scope.catalog()));
           views.add(view(partition, other.name()));
           for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
             views.add(
@@ -223,8 +225,7 @@ public final class PartitionPlanner {
   /** The rows move into a table that takes the place of the view. */
   private Command detach() {
     PartitionedRelation partition = PartitionedRelation.partition(statement.name(), scope);
-    if (partition == null
-        || level.partitions().stream().noneMatch(each -> each.viewId() == partition.id())) {
+    if (partition == null || level.path(partition.id()).size() != 1) {
       throw StatementErrors.at(
           statement.name(),
           SqlState.UNDEFINED_TABLE,

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -114,17 +113,7 @@ public final class Partitions {
   /** A table's new definition, and those of the default partitions, which follow from it. */
   static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
-    for (Partition partition :
-        partitioning(table)
-            .levels()
-            .flatMap(level -> level.special().stream())
-            .filter(Partition::isDefault)
-            .flatMap(each ->
-                Stream.concat(
-                    Stream.of(each),
-                    Stream.ofNullable(each.partitioning()).flatMap(Partitioning::all)))
-            .distinct()
-            .toList()) {
+    for (Partition partition : partitioning(table).defaults().toList()) {
       if (catalog.view(partition.viewId()) instanceof ViewDefinition view) {
         changes.add(
             new CatalogChange.CreateView(PartitionViews.of(table, partition, view.name()), true));

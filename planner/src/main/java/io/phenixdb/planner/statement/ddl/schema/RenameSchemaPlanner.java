@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,13 +123,11 @@ public final class RenameSchemaPlanner {
     SecuredObject from = SecuredObject.schema(oldName);
     SecuredObject to = SecuredObject.schema(newName);
     AccessControl access = catalog.access().moved(from, to);
-    access.owners().stream()
-        .filter(owner -> owner.object().equals(to))
-        .forEach(owner -> changes.add(new CatalogChange.SetOwner(owner)));
-    access.grants().stream()
-        .filter(grant -> grant.object().equals(to))
-        .forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
-    catalog.comments().stream()
+    if (!access.owner(to).equals(AccessControl.NO_USER)) {
+      changes.add(new CatalogChange.SetOwner(new ObjectOwner(to, access.owner(to))));
+    }
+    access.on(to).grants().forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    catalog.commentsOf(0).stream()
         .filter(comment -> comment.kind() == Comment.Kind.SCHEMA && comment.name().equals(oldName))
         .forEach(comment -> changes.add(new CatalogChange.PutComment(comment.movedTo(0, newName))));
   }

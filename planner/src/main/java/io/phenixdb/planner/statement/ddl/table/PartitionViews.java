@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 
 /** The views that stand for the partitions of a table. Stateless. */
@@ -39,9 +40,14 @@ public final class PartitionViews {
 
   /** The changes that bring the views of a table's partitions up to date with the table. */
   public static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
+    return changes(table, Objects.requireNonNull(table.partitioning()).all(), catalog);
+  }
+
+  /** The same for some of its partitions. */
+  public static List<CatalogChange> changes(
+      TableDefinition table, Stream<Partitioning.Partition> some, Catalog catalog) {
     List<CatalogChange> changes = new ArrayList<>();
-    for (Partitioning.Partition partition :
-        Objects.requireNonNull(table.partitioning()).all().toList()) {
+    for (Partitioning.Partition partition : some.distinct().toList()) {
       if (catalog.view(partition.viewId()) instanceof ViewDefinition old) {
         ViewDefinition view = of(table, partition, old.name());
         if (!view.equals(old)) {
@@ -50,5 +56,17 @@ public final class PartitionViews {
       }
     }
     return changes;
+  }
+
+  /** Whether two versions of a table have the same name, keys and bounds, and so the same views. */
+  public static boolean areSame(TableDefinition old, TableDefinition table) {
+    Partitioning top = Objects.requireNonNull(table.partitioning());
+    return old.name().equals(table.name())
+        && top.equals(old.partitioning())
+        && top.levels()
+            .allMatch(level ->
+                new PartitionConditions(old, level)
+                    .clause()
+                    .equals(new PartitionConditions(table, level).clause()));
   }
 }
