@@ -57,6 +57,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #abort} and {@link #isValid}.
  */
 public final class PhenixConnection extends AvaticaConnection {
+  /** Ends the version checks of the Hibernate dialects, which cannot see the transaction's mode. */
+  private static final String OPTIONAL_LOCK = " for share /* unless read only */";
+
   private final Properties clientInfo = new Properties();
   private final OpenStatements statements;
   private final @Nullable TimeZone timeZone;
@@ -310,6 +313,14 @@ public final class PhenixConnection extends AvaticaConnection {
     int given = givenType(type, concurrency);
     if (sql == null) {
       throw SqlErrors.of("22004", "the statement text is null");
+    }
+    if (sql.endsWith(OPTIONAL_LOCK) && isReadOnly()) {
+      return prepare(
+          sql.substring(0, sql.length() - OPTIONAL_LOCK.length()),
+          keys,
+          type,
+          concurrency,
+          holdability);
     }
     Program script = mode.multiQueries() ? Script.of(sql, keys) : null;
     String text = mode.isPostgres() ? Script.returningAll(sql, keys) : sql;

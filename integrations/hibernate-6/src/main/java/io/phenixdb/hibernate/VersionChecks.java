@@ -18,10 +18,13 @@ final class VersionChecks {
 
   /**
    * Adds a lock to the query that checks a version before the commit. Without it, the query would
-   * read the old version from the snapshot.
+   * read the old version from the snapshot. The driver omits the lock in a read-only transaction,
+   * which is consistent without it.
    */
   static String locking(String select) {
-    return VERSION_QUERY.matcher(select).lookingAt() ? select + " for share" : select;
+    return VERSION_QUERY.matcher(select).lookingAt()
+        ? select + " for share /* unless read only */"
+        : select;
   }
 
   /**

@@ -13,6 +13,8 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.Version;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +109,17 @@ class LockingTest {
       change("update seat set version = 1 where id = 2");
     });
     assertEquals("Ada", sessions.fromTransaction(s -> s.find(Seat.class, 1).guest));
+  }
+
+  @Test
+  void aReadOnlyTransactionChecksVersionsWithoutLocks() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(database.url());
+        Session session = sessions.withOptions().connection(connection).openSession()) {
+      connection.setReadOnly(true);
+      session.beginTransaction();
+      assertEquals(0, session.find(Seat.class, 1, LockModeType.OPTIMISTIC).version);
+      session.getTransaction().commit();
+    }
   }
 
   @Test
