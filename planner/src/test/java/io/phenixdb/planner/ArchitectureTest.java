@@ -94,7 +94,6 @@ class ArchitectureTest {
       }
     }
     assertEquals(
-        "AggregateCandidate FunctionPlanner IndexedColumns InheritedAlteration",
-        String.join(" ", others));
+        "AggregateCandidate FunctionPlanner InheritedAlteration", String.join(" ", others));
   }
 }

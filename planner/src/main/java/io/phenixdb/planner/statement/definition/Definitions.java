@@ -1,6 +1,8 @@
 package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
@@ -10,6 +12,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogDifference;
 import io.phenixdb.storage.catalog.DependencyGraph;
 import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredText.Kind;
@@ -24,7 +27,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /** The stored definitions of a catalog, as the binder sees them. Confined to one statement. */
@@ -98,6 +103,28 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
   public static SqlNode filling(TableDefinition view) {
     return Trees.insert(
         view.name(), List.of(), StoredSql.query(Objects.requireNonNull(view.query())));
+  }
+
+  /**
+   * A stored expression to be copied into a new one. A call gets its schema if the session would
+   * find another function.
+   */
+  public SqlNode copyOf(long ownerId, String sql) {
+    PlanningContext stored = context.bound(ownerId, sql);
+    SqlShuttle qualifying =
+        new SqlShuttle() {
+          @Override
+          public SqlNode visit(SqlCall written) {
+            SqlCall call = (SqlCall) Objects.requireNonNull(super.visit(written));
+            FunctionDefinition meant = UserFunctionNames.find(call, stored);
+            String schema =
+                meant == null ? SystemTableDefinitions.PG_CATALOG : meant.name().schema();
+            return Objects.equals(meant, UserFunctionNames.find(call, context))
+                ? call
+                : UserFunctionNames.renamed(call, List.of(schema, call.getOperator().getName()));
+          }
+        };
+    return Objects.requireNonNull(StoredSql.expression(sql).accept(qualifying));
   }
 
   /** A query with the full names of its objects. */

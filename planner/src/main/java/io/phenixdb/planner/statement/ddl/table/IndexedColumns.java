@@ -9,7 +9,7 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;
@@ -125,7 +125,7 @@ public final class IndexedColumns {
   }
 
   private DataType typeOf(String sql) {
-    return scope.queries().typeOf(StoredSql.expression(sql), draft.definition());
+    return scope.queries().typeOf(StoredExpression.of(draft.id, sql), draft.definition());
   }
 
   /** As PostgreSQL names them. */
@@ -241,7 +241,8 @@ public final class IndexedColumns {
             return name;
           }
           return Trees.cast(
-              StoredSql.expression(Objects.requireNonNull(column.generationSql())), column.type());
+              scope.definitions().copyOf(draft.id, Objects.requireNonNull(column.generationSql())),
+              column.type());
         };
     return Calls.withNames(expression, inlining);
   }
