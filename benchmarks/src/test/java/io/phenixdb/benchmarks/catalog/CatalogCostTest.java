@@ -29,6 +29,12 @@ class CatalogCostTest {
               "ALTER TABLE event ADD extra INT",
               "ALTER TABLE event DROP extra"),
           CatalogTask.sql(
+              "names of partitioned table",
+              "ALTER TABLE event RENAME TO extra",
+              "ALTER TABLE extra RENAME n TO m",
+              "ALTER TABLE extra RENAME m TO n",
+              "ALTER TABLE extra RENAME TO event"),
+          CatalogTask.sql(
               "attached partition",
               "CREATE TABLE extra (n INT)",
               "ALTER TABLE event ATTACH PARTITION extra FOR VALUES FROM (-1) TO (0)",
@@ -67,6 +73,9 @@ class CatalogCostTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "CREATE TABLE t (k TEXT) PARTITION BY LIST (k); CREATE TABLE rest PARTITION OF t DEFAULT; CREATE TABLE p# PARTITION OF t FOR VALUES IN ('tenant #')",
+        "CREATE TABLE t (k INT) PARTITION BY HASH (k); CREATE TABLE p# PARTITION OF t FOR VALUES WITH (MODULUS 8192, REMAINDER #)",
+        "CREATE TABLE t (k NUMERIC, n INT) PARTITION BY RANGE (k, (n + 1)); CREATE TABLE p# PARTITION OF t FOR VALUES FROM (#.5, 0) TO (#.5, MAXVALUE)",
         "CREATE TABLE t (k TEXT) PARTITION BY LIST (k); CREATE TABLE p# PARTITION OF t FOR VALUES IN ('tenant #')",
         "CREATE TABLE t (k DATE) PARTITION BY RANGE (k); CREATE TABLE p# PARTITION OF t FOR VALUES FROM (DATE '2020-01-01' + 2 * #) TO (DATE '2020-01-02' + 2 * #)",
         "CREATE TABLE t (k INT) PARTITION BY RANGE (k); CREATE TABLE rest PARTITION OF t DEFAULT; CREATE TABLE p# PARTITION OF t FOR VALUES FROM (#) TO (# + 1)"

@@ -55,7 +55,7 @@ final class FillCommand {
       for (CatalogChange each : command.changes()) {
         CatalogChange first = each instanceof AlterTable alter ? relaxed(alter, context) : each;
         relaxed |= !first.equals(each);
-        change.add(first);
+        definition.add(first);
       }
       for (Command.Fill fill : command.fills()) {
         if (fill.online() == null || !fillOnline(fill.online())) {
@@ -63,10 +63,10 @@ final class FillCommand {
         }
       }
       if (relaxed) {
-        command.changes().stream().filter(AlterTable.class::isInstance).forEach(change::add);
+        command.changes().stream().filter(AlterTable.class::isInstance).forEach(definition::add);
       }
     }
-    command.after().forEach(change::add);
+    command.after().forEach(definition::add);
   }
 
   /** Returns false if storage cannot do it. */

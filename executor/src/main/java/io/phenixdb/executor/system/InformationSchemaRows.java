@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -206,7 +207,7 @@ final class InformationSchemaRows {
           reading.database(),
           reading.schema(view.name().schema()),
           view.name().name(),
-          view.sql(),
+          PartitionViews.current(view, reading.catalog()).sql(),
           "NONE",
           "NO");
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
@@ -165,6 +166,36 @@ class OnlinePartitionTest {
         session,
         "SELECT count(*) FROM past, pg_tables WHERE tablename = 'past' AND tableowner = 'app'",
         6000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theViewOfAPartitionFollowsItsTableAndIsStoredOnlyForOlderNodes(boolean olderNodes) {
+    held.olderNodes = olderNodes;
+    createTables();
+    run(
+        DEFAULT
+            + "; "
+            + ATTACH
+            + "; ALTER TABLE event RENAME id TO k; ALTER TABLE event RENAME TO log");
+    run(
+        "INSERT INTO rest (k) VALUES (-1), (-2); UPDATE rest SET s = 'x'; DELETE FROM rest WHERE k > -2");
+    assertAnswer(session, "SELECT count(*) FROM log WHERE s <> 'x' OR k = -2", 6001);
+    assertState(SqlState.CHECK_VIOLATION, () -> run("INSERT INTO rest (k) VALUES (9000)"));
+    String shown =
+        (String)
+            Sessions.value(
+                session,
+                "SELECT view_definition FROM information_schema.views WHERE table_name = 'rest'");
+    assertEquals(rows(session, "SELECT * FROM rest"), rows(session, shown));
+    assertEquals(
+        olderNodes,
+        held.database()
+            .engine()
+            .catalog()
+            .view(new QualifiedName("main", "rest"))
+            .sql()
+            .equals(shown));
   }
 
   /** Sessions of one thread pass each other's locks, so only the commit can find the duplicate. */

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list or range partitions of one level in the order of their bounds, without the default
- * partition. Immutable.
+ * The partitions of one level in the order of their bounds, without the default partition.
+ * Immutable.
  *
- * @param byValue by each value of a list, or by the start of a range
+ * @param byValue by each value of a list, by the start of a range, or by modulus and remainder
  * @param runStarts the ranges that do not begin where the previous one ends
  * @param unordered the partitions without {@link BoundKey}s, by the ids of their views
  */
@@ -51,13 +51,15 @@ record BoundIndex(
     return new BoundIndex(values, starts, unordered);
   }
 
-  /**
-   * The keys of some values of a bound; empty if one has none, and for ranges over several columns.
-   */
+  /** The keys of some values of a bound; empty if one has none. Only a list has several. */
   private static List<BoundKey> keys(Partition partition, List<String> values) {
     List<BoundKey> keys =
         values.stream().flatMap(sql -> Stream.ofNullable(BoundKey.of(sql))).toList();
-    return keys.size() == values.size() && partition.to().size() <= 1 ? keys : List.of();
+    if (keys.size() < values.size()) {
+      return List.of();
+    }
+    boolean list = partition.to().isEmpty() && !BoundKey.isOfHash(values.getFirst());
+    return list ? keys : List.of(BoundKey.joined(keys));
   }
 
   private static @Nullable Partition last(SortedMap<BoundKey, Partition> map) {
@@ -76,6 +78,26 @@ record BoundIndex(
     return keys.isEmpty() || keys(added, added.values()).isEmpty()
         ? null
         : Stream.concat(near, unordered.values().stream()).distinct().toList();
+  }
+
+  /** The first hash partition of each modulus, and those that may share rows with a new one. */
+  List<Partition> hashedNear(Partition added) {
+    long modulus = Long.parseLong(added.values().getFirst());
+    long remainder = Long.parseLong(added.values().getLast());
+    List<Partition> near = new ArrayList<>();
+    for (SortedMap<BoundKey, Partition> rest = byValue; !rest.isEmpty(); ) {
+      Partition first = requireNonNull(byValue.get(rest.firstKey()));
+      long other = Long.parseLong(first.values().getFirst());
+      BoundKey next = BoundKey.ofHash(other + 1, 0);
+      near.add(first);
+      if (other > modulus) {
+        near.addAll(rest.headMap(next).values());
+      } else if (byValue.get(BoundKey.ofHash(other, remainder % other)) instanceof Partition same) {
+        near.add(same);
+      }
+      rest = byValue.tailMap(next);
+    }
+    return near;
   }
 
   /** The ranges, with the first of each run of adjacent ones extended over that run. */

@@ -1,11 +1,13 @@
 package io.phenixdb.storage.catalog;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,16 +18,48 @@ import org.jspecify.annotations.Nullable;
  *
  * @param side -1 for MINVALUE, 1 for MAXVALUE, else 0
  * @param bytes the UTF-8 bytes of a text, one in each character
+ * @param next the key of the later columns, or null
  */
-record BoundKey(int side, long number, String bytes) implements Comparable<BoundKey> {
+record BoundKey(int side, BigDecimal number, String bytes, @Nullable BoundKey next)
+    implements Comparable<BoundKey> {
   private static final Pattern CONSTANT =
-      Pattern.compile("CAST\\('(.*)' AS ([A-Z ]+)(?:\\(\\d+\\))?\\)");
+      Pattern.compile("CAST\\('(.*)' AS ([A-Z ]+)(?:\\([\\d, ]+\\))?\\)");
   private static final Pattern MOMENT =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?: ([\\d:.]+)([+-][\\d:]+)?)?");
   private static final Comparator<BoundKey> ORDER =
       Comparator.comparingInt(BoundKey::side)
-          .thenComparingLong(BoundKey::number)
-          .thenComparing(BoundKey::bytes);
+          .thenComparing(BoundKey::number)
+          .thenComparing(BoundKey::bytes)
+          .thenComparing(BoundKey::next, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+  private BoundKey(int side, long number, String bytes) {
+    this(side, BigDecimal.valueOf(number), bytes, null);
+  }
+
+  /** The key of several columns. Those after MINVALUE or MAXVALUE do not count. */
+  static BoundKey joined(List<BoundKey> columns) {
+    BoundKey first = columns.getFirst();
+    return columns.size() == 1 || first.side != 0
+        ? first
+        : new BoundKey(0, first.number, first.bytes, joined(columns.subList(1, columns.size())));
+  }
+
+  static BoundKey ofHash(long modulus, long remainder) {
+    return joined(List.of(new BoundKey(0, modulus, ""), new BoundKey(0, remainder, "")));
+  }
+
+  /**
+   * A stored value is a cast of a string. Only a user-defined type has a qualified name behind
+   * that.
+   */
+  static boolean hasUserType(String sql) {
+    return sql.lastIndexOf('.') > sql.lastIndexOf("' AS ");
+  }
+
+  /** Whether a stored value is a modulus or a remainder, which have no cast. */
+  static boolean isOfHash(String sql) {
+    return sql.chars().allMatch(Character::isDigit);
+  }
 
   /**
    * The key of a stored constant; null if only a query can compare it, as with a COLLATE clause.
@@ -36,14 +70,14 @@ record BoundKey(int side, long number, String bytes) implements Comparable<Bound
       return switch (sql) {
         case "MINVALUE" -> new BoundKey(-1, 0, "");
         case "MAXVALUE" -> new BoundKey(1, 0, "");
-        default -> null;
+        default -> isOfHash(sql) ? new BoundKey(0, Long.parseLong(sql), "") : null;
       };
     }
     String text = constant.group(1).replace("''", "'");
     try {
       return switch (constant.group(2)) {
-        case "TINYINT", "SMALLINT", "INTEGER", "BIGINT" ->
-            new BoundKey(0, Long.parseLong(text), "");
+        case "TINYINT", "SMALLINT", "INTEGER", "BIGINT", "DECIMAL", "NUMERIC", "REAL", "DOUBLE" ->
+            new BoundKey(0, new BigDecimal(text), "", null);
         case "VARCHAR", "UUID" ->
             new BoundKey(
                 0,

@@ -81,6 +81,8 @@ final class PartitionList extends AbstractList<Partition> {
     boolean isSpecial =
         partition != null
             && (partition.isDefault()
+                || Stream.concat(partition.values().stream(), partition.to().stream())
+                    .anyMatch(BoundKey::hasUserType)
                 || partition.partitioning() != null
                 || !partition.checks().isEmpty()
                 || !partition.notNull().isEmpty());

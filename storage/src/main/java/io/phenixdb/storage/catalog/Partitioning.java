@@ -120,7 +120,7 @@ public record Partitioning(
     return PartitionList.of(partitions);
   }
 
-  /** The default partition, and those with partitions or constraints of their own. */
+  /** The default partition, and those with partitions, constraints or user-defined types. */
   public List<Partition> special() {
     return list().special();
   }
@@ -132,11 +132,6 @@ public record Partitioning(
             Stream.concat(
                 Stream.of(each),
                 Stream.ofNullable(each.partitioning()).flatMap(Partitioning::allSpecial)));
-  }
-
-  /** The default partitions and all below them. Their conditions follow from the other bounds. */
-  public Stream<Partition> defaults() {
-    return allSpecial().filter(Partition::isDefault).flatMap(Partition::tree).distinct();
   }
 
   /** The same with each of the {@link #allSpecial} partitions changed. */
@@ -171,8 +166,13 @@ public record Partitioning(
     return byHash ? partitions : joined(byList ? partitions : list().runs());
   }
 
-  /** Lists or ranges of which a new bound overlaps one if it overlaps any partition. */
+  /**
+   * Bounds of which a new one overlaps one if it overlaps any partition. They have every modulus.
+   */
   public List<Partition> boundsNear(Partition added) {
+    if (byHash) {
+      return list().bounds().hashedNear(added);
+    }
     List<Partition> near = list().bounds().neighbours(added);
     return near == null ? joinedBounds() : joined(near);
   }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -238,46 +237,23 @@ public record StoredTexts(Function<StoredText, String> replacement) {
       return null;
     }
     long id = table.id();
-    boolean builtIn =
-        level.columnIds().stream()
-            .map(table::ordinalOf)
-            .allMatch(ordinal ->
-                ordinal >= 0
-                    && table
-                        .columns()
-                        .get(ordinal)
-                        .type()
-                        .parts()
-                        .allMatch(part -> part.definedId() == 0));
-    Predicate<Partitioning.Partition> hasNoTexts =
-        each -> builtIn && each.checks().isEmpty() && each.partitioning() == null;
-    if (builtIn && level.special().stream().allMatch(hasNoTexts)) {
-      return level;
-    }
-    return level
-        .withKey(
+    Partitioning changed =
+        level.withKey(
             level.columnIds(),
-            level.expressions().stream().map(sql -> text(Kind.PARTITION_KEY, id, sql)).toList())
-        .with(
-            level.partitions().stream()
-                .map(each ->
-                    hasNoTexts.test(each)
-                        ? each
-                        : each.withBound(bound(id, each.values()), bound(id, each.to()))
-                            .withConstraints(
-                                checks(Kind.CHECK, id, each.viewId(), each.checks()),
-                                each.notNull())
-                            .with(partitioning(table, each.partitioning())))
-                .toList());
+            level.expressions().stream().map(sql -> text(Kind.PARTITION_KEY, id, sql)).toList());
+    for (Partitioning.Partition each : level.special()) {
+      Partitioning.Partition other =
+          each.withBound(bound(id, each.values()), bound(id, each.to()))
+              .withConstraints(checks(Kind.CHECK, id, each.viewId(), each.checks()), each.notNull())
+              .with(partitioning(table, each.partitioning()));
+      changed = other.equals(each) ? changed : changed.replace(each.viewId(), other);
+    }
+    return changed;
   }
 
-  /** A bound is a cast of a string. Only a user-defined type has a qualified name behind that. */
   private List<String> bound(long tableId, List<String> values) {
     return values.stream()
-        .map(sql ->
-            sql.lastIndexOf('.') > sql.lastIndexOf("' AS ")
-                ? text(Kind.PARTITION_BOUND, tableId, sql)
-                : sql)
+        .map(sql -> BoundKey.hasUserType(sql) ? text(Kind.PARTITION_BOUND, tableId, sql) : sql)
         .toList();
   }
 

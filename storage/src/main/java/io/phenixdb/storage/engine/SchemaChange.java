@@ -79,6 +79,11 @@ public interface SchemaChange {
     return false;
   }
 
+  /** Whether a node of an earlier release may apply the changes. */
+  default boolean reachesOlderNodes() {
+    return true;
+  }
+
   /** Ends one action of a statement. The next ones share its lock where they can. */
   default void endAction() {}
 

@@ -83,9 +83,12 @@ final class OnlineChange implements SchemaChange {
 
   @Override
   public boolean supportsPass(TableDefinition table, List<ColumnDefinition> filled) {
-    return filled.isEmpty()
-        || (scope.findsCopies(table)
-            && home.transaction().system().sequencer().log().isReadWith(PatchWriter.REVISION));
+    return filled.isEmpty() || (scope.findsCopies(table) && !reachesOlderNodes());
+  }
+
+  @Override
+  public boolean reachesOlderNodes() {
+    return !home.transaction().system().sequencer().log().isReadWith(PatchWriter.REVISION);
   }
 
   @Override

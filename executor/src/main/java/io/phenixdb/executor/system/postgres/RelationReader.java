@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -96,7 +97,13 @@ final class RelationReader {
     for (ResultColumn column : columnsOfView.of(view)) {
       columns.add(column(columns.size() + 1, column));
     }
-    return relation(view.id(), view.name(), Relation.VIEW, Kind.VIEW, columns, view.sql());
+    return relation(
+        view.id(),
+        view.name(),
+        Relation.VIEW,
+        Kind.VIEW,
+        columns,
+        PartitionConditions.queryOf(view, catalog));
   }
 
   /** A column of a view: one of a table keeps the type that users have defined for it. */

@@ -3,6 +3,7 @@ package io.phenixdb.planner.rewrite.time;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Binding;
@@ -11,6 +12,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -51,6 +53,15 @@ public final class PartitionConditions {
               ? "(" + expressions.next() + ")"
               : Identifiers.text(table.columns().get(table.ordinalOf(id)).name()));
     }
+  }
+
+  /** The query of a view. That of a partition follows from its table, whatever is stored. */
+  public static String queryOf(ViewDefinition view, Catalog catalog) {
+    return catalog.partitioned(view.id()) instanceof TableDefinition table
+        ? "SELECT * FROM %s WHERE %s"
+            .formatted(
+                ObjectText.name(table.name()), new PartitionConditions(table).within(view.id()))
+        : view.sql();
   }
 
   /** What each row must satisfy to have a partition on every level; null when all rows do. */
@@ -194,7 +205,8 @@ public final class PartitionConditions {
       return partitioning.hasDefault() ? "TRUE" : "FALSE";
     }
     if (partitioning.byHash()) {
-      return partitioning.partitions().stream().anyMatch(other -> sharesRemainder(partition, other))
+      return partitioning.boundsNear(partition).stream()
+              .anyMatch(other -> sharesRemainder(partition, other))
           ? "TRUE"
           : "FALSE";
     }

@@ -8,7 +8,6 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.LineagePlanner;
-import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.statement.definition.ResolvedText;
@@ -303,10 +302,7 @@ public final class ChangeBinder {
     return all;
   }
 
-  /**
-   * Adds the views of partitions and the parts of continuous aggregates, which are derived from
-   * texts.
-   */
+  /** Adds the parts of continuous aggregates, which are derived from texts. */
   private List<CatalogChange> withDerived(List<CatalogChange> changes) {
     List<CatalogChange> all = new ArrayList<>(changes);
     Catalog after = before.after(joined(changes, bindChange()));
@@ -317,13 +313,7 @@ public final class ChangeBinder {
             .toList()) {
       if (after.table(id) instanceof TableDefinition table
           && before.table(id) instanceof TableDefinition old) {
-        if (table.partitioning() != null
-            && !PartitionViews.areSame(old, table)
-            && (!old.name().equals(table.name())
-                || !old.visibleColumns().equals(table.visibleColumns())
-                || bindings.keySet().stream().anyMatch(text -> text.ownerId() == id))) {
-          all.addAll(PartitionViews.changes(table, after));
-        }
+
         if (old.continuous() != null && !Objects.equals(table.query(), old.query())) {
           all.add(
               new CatalogChange.AlterTable(

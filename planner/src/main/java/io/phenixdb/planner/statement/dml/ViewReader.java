@@ -5,6 +5,7 @@ import static io.phenixdb.planner.syntax.Trees.as;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
@@ -77,7 +78,7 @@ final class ViewReader {
               + ", which has an INSTEAD OF trigger",
           "give it an INSTEAD OF trigger of its own");
     }
-    SqlNode query = StoredSql.query(view.sql());
+    SqlNode query = StoredSql.query(PartitionConditions.queryOf(view, user.catalog()));
     String obstacle = ChangeableQueries.obstacle(query);
     if (obstacle != null) {
       throw StatementErrors.at(

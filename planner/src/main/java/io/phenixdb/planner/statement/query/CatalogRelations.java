@@ -23,6 +23,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.time.AggregateQueries;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
@@ -238,7 +239,8 @@ final class CatalogRelations implements Relations {
 
   /** The query of a view, bound in the name of its owner. */
   BoundQuery view(ViewDefinition view, ReadGuard guard) {
-    return view(view, StoredSql.query(view.sql()), guard);
+    return view(
+        view, StoredSql.query(PartitionConditions.queryOf(view, context().catalog())), guard);
   }
 
   /** The same with another query in the place of the view's. */

@@ -77,8 +77,8 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
   /** The changes that take the partition out of its old table, once its rows have moved. */
   List<CatalogChange> completion(Catalog catalog) {
     TableDefinition old = Objects.requireNonNull(catalog.table(partition.table().id()));
-    List<CatalogChange> changes =
-        Partitions.changes(Partitions.without(old, Set.of(partition.id())), catalog);
+    List<CatalogChange> changes = new ArrayList<>();
+    changes.add(new CatalogChange.AlterTable(Partitions.without(old, Set.of(partition.id()))));
     TableDefinition table = Objects.requireNonNull(catalog.table(partition.name()));
     Partitioning own = table.partitioning();
     if (own != null) {

@@ -93,7 +93,7 @@ final class PartitionBounds {
                   : "write FOR VALUES FROM (...) TO (...) with a value for each column of its key");
     }
     if (remainder != null
-        && partitioning.partitions().stream()
+        && partitioning.boundsNear(partition(List.of())).stream()
             .mapToInt(other -> Integer.parseInt(other.values().getFirst()))
             .anyMatch(
                 other -> other % remainder.modulus() != 0 && remainder.modulus() % other != 0)) {

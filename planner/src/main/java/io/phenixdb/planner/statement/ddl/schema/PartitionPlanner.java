@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -112,8 +111,8 @@ public final class PartitionPlanner {
         "the default partition has rows within the bound",
         computed -> {
           Partition partition = computed.with(own).withColumnOrder(order);
-          List<CatalogChange> changes = Partitions.changes(with(partition), scope.catalog());
-          changes.add(view(partition, name));
+          List<CatalogChange> changes =
+              List.of(new CatalogChange.AlterTable(with(partition)), view(partition, name));
           return List.of(DdlScope.changed(statement.title(), changes));
         });
   }
@@ -161,7 +160,8 @@ public final class PartitionPlanner {
   }
 
   private CatalogChange view(Partition partition, QualifiedName name) {
-    return new CatalogChange.CreateView(PartitionViews.of(with(partition), partition, name), false);
+    return new CatalogChange.CreateView(
+        PartitionViews.of(with(partition), partition.viewId(), name), false);
   }
 
   /** The rows move into the table, and a view takes the place of the one that they were in. */
@@ -186,9 +186,10 @@ public final class PartitionPlanner {
         "its rows are not all within the bound, or the default partition has such",
         computed -> {
           Partition partition = attached.as(computed);
-          Stream<Partition> moved = Stream.concat(partition.tree(), level.defaults());
+
           List<CatalogChange> views =
-              new ArrayList<>(PartitionViews.changes(with(partition), moved, scope.catalog()));
+              new ArrayList<>(
+                  PartitionViews.changes(with(partition), partition.tree(), scope.catalog()));
           views.add(view(partition, other.name()));
           for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
             views.add(

@@ -8,7 +8,6 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
@@ -110,18 +109,6 @@ public final class Partitions {
     return PartitionedRelation.withAll(table, partitioning(table).without(viewIds));
   }
 
-  /** A table's new definition, and those of the default partitions, which follow from it. */
-  static List<CatalogChange> changes(TableDefinition table, Catalog catalog) {
-    List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.AlterTable(table)));
-    for (Partition partition : partitioning(table).defaults().toList()) {
-      if (catalog.view(partition.viewId()) instanceof ViewDefinition view) {
-        changes.add(
-            new CatalogChange.CreateView(PartitionViews.of(table, partition, view.name()), true));
-      }
-    }
-    return changes;
-  }
-
   /** A DROP that takes the rows of partitions along whose tables stay. */
   public static Command dropping(SqlNode place, Command.ChangeCatalog drop, DdlScope scope) {
     Set<Long> viewIds = new LinkedHashSet<>();
@@ -157,7 +144,7 @@ public final class Partitions {
         .map(trigger -> new CatalogChange.DropTrigger(trigger.id()))
         .filter(change -> !drop.changes().contains(change))
         .forEach(changes::add);
-    losing.forEach(table -> changes.addAll(changes(without(table, viewIds), scope.catalog())));
+    losing.forEach(table -> changes.add(new CatalogChange.AlterTable(without(table, viewIds))));
     List<Command> steps =
         List.of(
             new Command.ChangeCatalog(drop.tag(), changes, drop.notice()),

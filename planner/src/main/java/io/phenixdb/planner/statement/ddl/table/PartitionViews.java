@@ -16,20 +16,22 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 
-/** The views that stand for the partitions of a table. Stateless. */
+/**
+ * The views that stand for the partitions of a table. Only the nodes of earlier releases read their
+ * stored texts. Stateless.
+ */
 public final class PartitionViews {
   private PartitionViews() {}
 
   /** The view of a partition: it has the columns that the table has at any time. */
-  public static ViewDefinition of(
-      TableDefinition table, Partitioning.Partition partition, QualifiedName name) {
+  public static ViewDefinition of(TableDefinition table, long viewId, QualifiedName name) {
     SqlNode query =
         Selects.of(
             List.of(Trees.star()),
             Trees.name(table.name()),
-            new PartitionConditions(table).syntax(partition.viewId()));
+            new PartitionConditions(table).syntax(viewId));
     return new ViewDefinition(
-        partition.viewId(),
+        viewId,
         name,
         CanonicalText.of(query),
         List.of(),
@@ -49,7 +51,7 @@ public final class PartitionViews {
     List<CatalogChange> changes = new ArrayList<>();
     for (Partitioning.Partition partition : some.distinct().toList()) {
       if (catalog.view(partition.viewId()) instanceof ViewDefinition old) {
-        ViewDefinition view = of(table, partition, old.name());
+        ViewDefinition view = of(table, old.id(), old.name());
         if (!view.equals(old)) {
           changes.add(new CatalogChange.CreateView(view, true));
         }
@@ -58,15 +60,10 @@ public final class PartitionViews {
     return changes;
   }
 
-  /** Whether two versions of a table have the same name, keys and bounds, and so the same views. */
-  public static boolean areSame(TableDefinition old, TableDefinition table) {
-    Partitioning top = Objects.requireNonNull(table.partitioning());
-    return old.name().equals(table.name())
-        && top.equals(old.partitioning())
-        && top.levels()
-            .allMatch(level ->
-                new PartitionConditions(old, level)
-                    .clause()
-                    .equals(new PartitionConditions(table, level).clause()));
+  /** A view with the text that it would be given now. */
+  public static ViewDefinition current(ViewDefinition view, Catalog catalog) {
+    return catalog.partitioned(view.id()) instanceof TableDefinition table
+        ? of(table, view.id(), view.name())
+        : view;
   }
 }
