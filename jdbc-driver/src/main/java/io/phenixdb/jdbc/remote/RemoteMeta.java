@@ -271,7 +271,7 @@ public final class RemoteMeta extends FrameMeta {
   public boolean commitsEachStatement(ConnectionHandle connection) throws SQLException {
     WireOutput request = FrameProtocol.request(Operation.SETTINGS, connection.id);
     SettingsCodec.write(request, new ConnectionPropertiesImpl());
-    WireInput response = call(request);
+    WireInput response = call(request.putBoolean(true));
     if (Boolean.FALSE.equals(SettingsCodec.read(response).isAutoCommit())) {
       return false;
     }

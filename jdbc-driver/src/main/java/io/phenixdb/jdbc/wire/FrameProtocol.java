@@ -81,8 +81,8 @@ public final class FrameProtocol {
     /** Nothing; the connection ends. */
     CLOSE,
     /**
-     * Changed settings; answered by all settings as they are then, and whether each statement
-     * commits.
+     * Changed settings; answered by all settings as they are then. A final true asks also whether
+     * each statement commits.
      */
     SETTINGS,
     /** Nothing. */

@@ -157,8 +157,9 @@ public final class FrameService {
     SettingsCodec.write(
         response,
         meta.connectionSync(new ConnectionHandle(connectionId), SettingsCodec.read(request)));
-    // Earlier drivers do not read it.
-    response.putBoolean(meta.commitsEachStatement(new ConnectionHandle(connectionId)));
+    if (request.remaining() > 0 && request.getBoolean()) {
+      response.putBoolean(meta.commitsEachStatement(new ConnectionHandle(connectionId)));
+    }
     return response.toByteArray();
   }
 
