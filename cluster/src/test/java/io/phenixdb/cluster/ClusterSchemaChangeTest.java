@@ -156,6 +156,23 @@ class ClusterSchemaChangeTest {
   }
 
   @Test
+  void partitionsMoveWithWhatIsCommittedMeanwhile() {
+    nodes.write(
+        "CREATE TABLE whole (id int PRIMARY KEY, n int) PARTITION BY RANGE (id)"
+            + (shards > 0 ? " DISTRIBUTED BY (id)" : ""));
+    try (Session session = nodes.database(nodes.leader()).connect("me")) {
+      LocalNodes.run(session, "SET default_transaction_isolation = 'read committed'");
+      var _ = meanwhile(() -> nodes.write("UPDATE t SET n = 0 WHERE id <= 200"));
+      LocalNodes.run(session, "ALTER TABLE whole ATTACH PARTITION t FOR VALUES FROM (0) TO (1000)");
+      assertEverywhere("SELECT count(*) FROM whole WHERE n > 0", 400);
+      var _ = meanwhile(() -> nodes.write("DELETE FROM whole WHERE id > 500"));
+      LocalNodes.run(session, "ALTER TABLE whole DETACH PARTITION t");
+    }
+    assertEverywhere("SELECT count(*) FROM t WHERE n > 0", 300);
+    assertEverywhere("SELECT count(*) FROM whole", 0);
+  }
+
+  @Test
   void aFollowerKeepsUncommittedValuesThroughARestartAndARewrite() {
     LocalNodes.waitUntil(() -> {
       int leader = nodes.leader();
