@@ -69,9 +69,7 @@ final class Definition {
   /** Completes the changes so far, and locks the objects that they read. */
   void complete() {
     if (change != null) {
-      if (change.reachesOlderNodes()) {
-        partitioned.forEach(this::storePartitionViews);
-      }
+      partitioned.forEach(this::storePartitionViews);
       change.complete();
     }
   }
@@ -79,7 +77,11 @@ final class Definition {
   private void storePartitionViews(long tableId) {
     Catalog catalog = context.transaction().catalog();
     if (catalog.table(tableId) instanceof TableDefinition table && table.partitioning() != null) {
-      PartitionViews.changes(table, catalog).forEach(change()::add);
+      List<CatalogChange> views =
+          change().reachesOlderNodes()
+              ? PartitionViews.changes(table, catalog)
+              : PartitionViews.markOutdated(table, catalog);
+      views.forEach(change()::add);
     }
   }
 }

@@ -12,6 +12,8 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +172,8 @@ class OnlinePartitionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theViewOfAPartitionFollowsItsTableAndIsStoredOnlyForOlderNodes(boolean olderNodes) {
+  void theViewOfAPartitionFollowsItsTableAndIsStoredOnlyForOlderNodes(boolean olderNodes)
+      throws IOException {
     held.olderNodes = olderNodes;
     createTables();
     run(
@@ -196,6 +199,11 @@ class OnlinePartitionTest {
             .view(new QualifiedName("main", "rest"))
             .sql()
             .equals(shown));
+    run("DROP TABLE recent; CHECKPOINT");
+    assertEquals(
+        !olderNodes,
+        Files.readString(folder.resolve("MANIFEST.json"))
+            .matches("(?s).*\"formatVersion\"\\s*:\\s*15.*"));
   }
 
   /** Sessions of one thread pass each other's locks, so only the commit can find the duplicate. */

@@ -126,6 +126,7 @@ public final class ManifestFile {
   private static long versionOf(CatalogContents catalog) {
     if (!catalog.restricted().isEmpty()
         || hasNewKindOfObject(catalog)
+        || catalog.views().stream().anyMatch(view -> view.sql().equals(ViewDefinition.DERIVED))
         || foreignKeys(catalog)
             .anyMatch(key ->
                 key.childDisabled() || key.parentDisabled() || key.sortKeyColumns() != null)) {

@@ -60,6 +60,17 @@ public final class PartitionViews {
     return changes;
   }
 
+  /** Takes the place of those changes, and keeps earlier releases from opening the database. */
+  public static List<CatalogChange> markOutdated(TableDefinition table, Catalog catalog) {
+    List<Partitioning.Partition> all = Objects.requireNonNull(table.partitioning()).partitions();
+    return !all.isEmpty()
+            && catalog.view(all.getFirst().viewId()) instanceof ViewDefinition first
+            && !first.sql().equals(ViewDefinition.DERIVED)
+        ? List.of(
+            new CatalogChange.CreateView(first.with(first.name(), ViewDefinition.DERIVED), true))
+        : List.of();
+  }
+
   /** A view with the text that it would be given now. */
   public static ViewDefinition current(ViewDefinition view, Catalog catalog) {
     return catalog.partitioned(view.id()) instanceof TableDefinition table
