@@ -3,7 +3,6 @@ package io.phenixdb.planner.rewrite.time;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.ObjectIds;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Binding;
@@ -58,9 +57,11 @@ public final class PartitionConditions {
   /** The query of a view. That of a partition follows from its table, whatever is stored. */
   public static String queryOf(ViewDefinition view, Catalog catalog) {
     return catalog.partitioned(view.id()) instanceof TableDefinition table
-        ? "SELECT * FROM %s WHERE %s"
+        ? "SELECT * FROM %s.%s WHERE %s"
             .formatted(
-                ObjectText.name(table.name()), new PartitionConditions(table).within(view.id()))
+                Identifiers.text(table.name().schema()),
+                Identifiers.text(table.name().name()),
+                new PartitionConditions(table).within(view.id()))
         : view.sql();
   }
 
