@@ -1,10 +1,15 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.proxy.StorageProtocol;
+import io.phenixdb.cluster.rpc.RpcNode;
+import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.SharedLog;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -23,10 +28,25 @@ final class FaultyCalls {
   private Object wrap(Object result) {
     return switch (result) {
       case ShardHosting hosting ->
-          Interceptor.intercept(ShardHosting.class, hosting, (_, _, target) -> wrap(target.get()));
+          Interceptor.intercept(
+              ShardHosting.class,
+              hosting,
+              (method, arguments, target) ->
+                  method.equals("newCalls")
+                      ? callsThrough((ShardHosting) wrap(hosting), arguments)
+                      : wrap(target.get()));
       case NodeChannel channel -> watched(channel);
       case null, default -> result;
     };
+  }
+
+  @SuppressWarnings("unchecked")
+  private static NodeCalls callsThrough(ShardHosting hosting, Object[] arguments) {
+    return new RpcNode(
+        hosting,
+        StorageProtocol.with((List<Class<?>>) arguments[0]),
+        (NodeCalls.MessageClock) arguments[1],
+        (Executor) arguments[2]);
   }
 
   private NodeChannel watched(NodeChannel channel) {
