@@ -726,10 +726,11 @@
             null, null, null, new]]></replacevalue>
     </change-template>
 
-    <change-template why="WITH t AS [NOT] MATERIALIZED: what is better is the planner's to decide.">
+    <change-template why="WITH t AS [NOT] MATERIALIZED.">
       <replacetoken><![CDATA[    <AS>
     definition = ParenthesizedExpression(ExprContext.ACCEPT_QUERY)]]></replacetoken>
       <replacevalue><![CDATA[    <AS>
+    { final boolean materialized = getToken(1).kind == MATERIALIZED; }
     [ LOOKAHEAD(1) [ <NOT> ] <MATERIALIZED> ]
     (
         LOOKAHEAD({ modificationAhead(2) })
@@ -1052,7 +1053,9 @@
     [ LOOKAHEAD({ getToken(1).kind == CYCLE }) CycleClause(trace) ]
     {
         columnList = trace.apply(id, columnList, definition);
-        list.add(new SqlWithItem(id.getParserPosition(), id, columnList, definition, recursive));
+        list.add(materialized
+            ? new io.phenixdb.parser.query.MaterializedWithItem(id.getParserPosition(), id, columnList, definition, recursive)
+            : new SqlWithItem(id.getParserPosition(), id, columnList, definition, recursive));
     }]]></replacevalue>
     </change-template>
 

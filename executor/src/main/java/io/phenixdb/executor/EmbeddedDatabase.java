@@ -193,7 +193,8 @@ public final class EmbeddedDatabase implements Database {
     this.embeddings =
         new EmbeddingBacklog(
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
-    SessionDefaults defaults = new SessionDefaults(options.storage().durability());
+    SessionDefaults defaults =
+        new SessionDefaults(options.storage().durability(), !engine.settings().approximateJoins());
     SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
     settings.add(ShardCommands.setting());
     StatementStatistics statements =

@@ -48,6 +48,7 @@ import io.phenixdb.executor.operator.text.TextSearchOperator;
 import io.phenixdb.executor.operator.vector.VectorSearchOperator;
 import io.phenixdb.executor.operator.window.WindowOperator;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -185,7 +186,7 @@ public final class PlanCompiler implements PlanRunner {
               expressions.compileOptional(search.limit()),
               expressions.compileOptional(search.offset()),
               radius(search.radius()),
-              filter(search));
+              this::filter);
       case PhysicalPlan.TextSearch search ->
           new TextSearchOperator(search, expressions::compile, filter(search));
       case PhysicalPlan.Expand expand ->
@@ -323,6 +324,7 @@ public final class PlanCompiler implements PlanRunner {
               apply.kind(),
               apply.enclosingValues(),
               types(apply.right()));
+      case AdaptivePlan adaptive -> new AdaptiveCompiler(this, expressions).compile(adaptive);
       case ShardGather gather ->
           new ShardGatherOperator(
               gather,

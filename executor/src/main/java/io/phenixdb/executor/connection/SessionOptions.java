@@ -73,6 +73,7 @@ final class SessionOptions {
   }
 
   private void takeUp() {
+    preparer.setExactSearch(get(SettingDefinition.EXACT_SEARCH).equals("on"));
     if (!ownDurability) {
       setDurability(defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
     }
@@ -362,6 +363,7 @@ final class SessionOptions {
       case SettingDefinition.REQUIRE_LEADER -> modes.gate().leader().set(on);
       case SettingDefinition.SESSION_AUTHORIZATION -> role.authorize(value);
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
+      case SettingDefinition.EXACT_SEARCH -> preparer.setExactSearch(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}

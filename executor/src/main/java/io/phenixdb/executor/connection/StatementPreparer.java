@@ -67,6 +67,7 @@ final class StatementPreparer {
   private List<String> laterSchemas = List.of();
   private PreparedPlan.Epoch epoch;
   private boolean rewrites = true;
+  private boolean exactSearch;
   private Dialect dialect = Dialect.STANDARD;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
@@ -348,6 +349,7 @@ final class StatementPreparer {
         newObjectId,
         internal,
         rewrites,
+        exactSearch,
         dialect,
         externalAccess,
         rowSecurity,
@@ -394,6 +396,14 @@ final class StatementPreparer {
   void setRewrites(boolean wanted) {
     rewrites = wanted;
     clear();
+  }
+
+  /** Sets whether only plain nearest-neighbour queries may be approximate. */
+  void setExactSearch(boolean on) {
+    if (exactSearch != on) {
+      exactSearch = on;
+      clear();
+    }
   }
 
   /** Sets whether policies filter rows, or fail the statements that they would filter. */

@@ -16,6 +16,7 @@ import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
@@ -65,6 +66,7 @@ public final class ExecutionContext implements EvaluationContext {
   private @Nullable Map<Evaluator, DictionaryMemo> memos;
 
   private Routines routines = Routines.NONE;
+  private RowGoal rowGoal = RowGoal.ALL;
   private @Nullable Triggers triggers;
   private @Nullable OnceValues once;
   private @Nullable CatalogCalls catalogCalls;
@@ -148,6 +150,7 @@ public final class ExecutionContext implements EvaluationContext {
             workingTables,
             onceValues());
     fork.memos = memos();
+    fork.rowGoal = rowGoal;
     return fork;
   }
 
@@ -167,6 +170,20 @@ public final class ExecutionContext implements EvaluationContext {
     ExecutionContext inner = with(values);
     inner.workingTables.putAll(workingTables);
     return inner;
+  }
+
+  /** A context for a part of this run, whose new working tables nothing outside of it sees. */
+  public ExecutionContext nested(RowGoal goal) {
+    ExecutionContext inner = withOuterRow(parameters);
+    inner.once = onceValues();
+    inner.alone |= forked;
+    inner.rowGoal = goal;
+    return inner;
+  }
+
+  /** What the enclosing top-N wants. */
+  public RowGoal rowGoal() {
+    return rowGoal;
   }
 
   /** A context in which CURRENT_USER is another user. */
@@ -382,7 +399,9 @@ public final class ExecutionContext implements EvaluationContext {
           SqlState.UNDEFINED_PARAMETER,
           "parameter " + (index + 1) + " has no value; " + parameters.length + " were given");
     }
-    return parameters[index < 0 ? parameters.length + index : index];
+    return index == Expression.Parameter.ROW_GOAL
+        ? (Object) rowGoal.rows()
+        : parameters[index < 0 ? parameters.length + index : index];
   }
 
   @Override

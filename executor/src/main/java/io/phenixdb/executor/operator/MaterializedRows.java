@@ -20,6 +20,7 @@ public final class MaterializedRows implements AutoCloseable {
   private final Buffer buffer;
   private final List<Batch> held = new ArrayList<>();
   private long heldBytes;
+  private long size;
   private @Nullable SpillFile file;
 
   /**
@@ -40,6 +41,7 @@ public final class MaterializedRows implements AutoCloseable {
     if (batch.size() == 0) {
       return;
     }
+    size += batch.size();
     SpillFile out = file;
     if (out == null) {
       Batch rows = Columns.dense(batch);
@@ -63,6 +65,11 @@ public final class MaterializedRows implements AutoCloseable {
         add(batch);
       }
     }
+  }
+
+  /** The number of rows. */
+  public long size() {
+    return size;
   }
 
   /** Whether there are none. */

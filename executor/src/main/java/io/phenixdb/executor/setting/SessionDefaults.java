@@ -11,9 +11,13 @@ public final class SessionDefaults {
   private volatile Map<String, String> changed = Map.of();
 
   /** Defaults of a database that acknowledges commits as it was opened to. */
-  public SessionDefaults(Durability durability) {
+  public SessionDefaults(Durability durability, boolean exactSearch) {
     this.opened =
-        Map.of(SettingDefinition.SYNCHRONOUS_COMMIT, durability.name().toLowerCase(Locale.ROOT));
+        Map.of(
+            SettingDefinition.SYNCHRONOUS_COMMIT,
+            durability.name().toLowerCase(Locale.ROOT),
+            SettingDefinition.EXACT_SEARCH,
+            exactSearch ? "on" : "off");
   }
 
   /** What ALTER SYSTEM has changed; another map after each change. */

@@ -72,6 +72,7 @@ public record SettingDefinition(
   public static final String EMBED_LATER = "embed_later";
   public static final String ROW_SECURITY = "row_security";
   public static final String ENABLE_REWRITES = "enable_rewrites";
+  public static final String EXACT_SEARCH = "exact_search";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
   public static final String REQUIRE_LEADER = "require_leader";
@@ -89,6 +90,7 @@ public record SettingDefinition(
 
   private static final Set<String> WITH_SYSTEM_VALUE =
       Set.of(
+          EXACT_SEARCH,
           STATEMENT_TIMEOUT,
           LOCK_TIMEOUT,
           IDLE_TRANSACTION_TIMEOUT,
@@ -243,6 +245,11 @@ public record SettingDefinition(
             "on",
             "Whether the planner rewrites queries to run faster; off compares answers.",
             bool(ENABLE_REWRITES)),
+        new SettingDefinition(
+            EXACT_SEARCH,
+            "off",
+            "Whether vector searches below joins or groups, or with other sort keys, stay exact.",
+            bool(EXACT_SEARCH)),
         new SettingDefinition(
             ENABLE_EXTERNAL_ACCESS,
             "on",

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.advisor;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.optimizer.cost.FilterShape;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ShardGather;

@@ -1,7 +1,9 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
+import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanNotes;
@@ -35,12 +37,10 @@ import org.jspecify.annotations.Nullable;
  * an index has only the leading sort keys, the sort stays and gets few rows.
  */
 final class IndexOrderLowering {
-  /** The rows that a reader is taken to want when its limit is no constant. */
-  private static final double UNKNOWN_LIMIT = 10;
 
   private final RelLowering lowering;
   private PhysicalPlan.@Nullable IndexScan scan;
-  private double wantedRows = UNKNOWN_LIMIT;
+  private double wantedRows = PlanCost.UNKNOWN_LIMIT;
 
   private IndexOrderLowering(RelLowering lowering) {
     this.lowering = lowering;

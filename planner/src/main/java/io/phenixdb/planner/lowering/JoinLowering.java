@@ -36,12 +36,14 @@ final class JoinLowering {
     this.keys = JoinKeys.of(join);
   }
 
-  PhysicalPlan lower() {
+  /** The join with lookups into one side, or null when they are not possible or not worth it. */
+  @Nullable PhysicalPlan byLookups() {
     PhysicalPlan lookup = LookupJoin.lower(lowering, join);
-    if (lookup == null) {
-      lookup = TurnedJoin.lower(lowering, join);
-    }
-    if (lookup != null) {
+    return lookup == null ? TurnedJoin.lower(lowering, join) : lookup;
+  }
+
+  PhysicalPlan lower() {
+    if (byLookups() instanceof PhysicalPlan lookup) {
       return lookup;
     }
     if (keys.left().isEmpty()) {

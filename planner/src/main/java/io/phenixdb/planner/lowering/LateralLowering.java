@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -87,7 +89,9 @@ final class LateralLowering {
 
   PhysicalPlan join(Correlate join) {
     PhysicalPlan left = lowering.lower(join.getLeft());
-    return isExpansion(join) ? joined(left, 0, join) : apply(left, join);
+    return isExpansion(join)
+        ? joined(left, 0, join)
+        : apply(left, join, right -> lowering.lower(SegmentScans.gather(right)));
   }
 
   private static boolean isExpansion(Correlate join) {
@@ -218,7 +222,8 @@ final class LateralLowering {
   }
 
   /** The right side reads the left row's columns as parameters, counted from the last one. */
-  private PhysicalPlan apply(PhysicalPlan left, Correlate join) {
+  PhysicalPlan.Apply apply(
+      PhysicalPlan left, Correlate join, Function<RelNode, PhysicalPlan> planning) {
     int enclosing = outerValues;
     int width = left.columns().size();
     RexShuttle asParameters =
@@ -235,7 +240,7 @@ final class LateralLowering {
         };
     RelNode right = Rewrites.everywhere(join.getRight(), asParameters);
     outerValues += width;
-    PhysicalPlan plan = lowering.lower(right);
+    PhysicalPlan plan = planning.apply(right);
     outerValues = enclosing;
     return new PhysicalPlan.Apply(
         left,

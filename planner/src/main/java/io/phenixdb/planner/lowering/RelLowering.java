@@ -11,6 +11,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.adapter.text.TextSearchRel;
 import io.phenixdb.planner.optimizer.estimate.JoinSelectivity;
+import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -57,6 +59,8 @@ public final class RelLowering implements PlanLowering {
   private final RexLowering expressions;
   private final ProjectionLowering projections;
   private final LateralLowering laterals;
+  private final BiFunction<RelNode, RelLowering, PhysicalPlan> planning;
+  private final ParameterizedJoins joins = new ParameterizedJoins(this);
   private final Function<TableDefinition, Map<Integer, Expression>> generated;
 
   /**
@@ -67,13 +71,16 @@ public final class RelLowering implements PlanLowering {
    * @param subqueries gives the expression of a subquery parameter, null for a parameter of the
    *     user's
    * @param generated gives what the generated columns of a table hold
+   * @param planning optimizes a query, and lowers it with this lowering
    */
   public RelLowering(
       PlanningContext context,
       org.apache.calcite.rex.RexBuilder rexBuilder,
       int accuracyPercent,
       IntFunction<@Nullable Expression> subqueries,
-      Function<TableDefinition, Map<Integer, Expression>> generated) {
+      Function<TableDefinition, Map<Integer, Expression>> generated,
+      BiFunction<RelNode, RelLowering, PhysicalPlan> planning) {
+    this.planning = planning;
     this.context = context;
     this.generated = generated;
     this.accuracyPercent = accuracyPercent;
@@ -85,6 +92,15 @@ public final class RelLowering implements PlanLowering {
   @Override
   public PlanningContext context() {
     return context;
+  }
+
+  @Override
+  public PhysicalPlan plan(RelNode query) {
+    return planning.apply(query, this);
+  }
+
+  ParameterizedJoins joins() {
+    return joins;
   }
 
   @Override
@@ -139,7 +155,7 @@ public final class RelLowering implements PlanLowering {
       case Project project -> projections.project(project);
       case Filter filter -> projections.filter(filter);
       case AsofJoin join -> AsofLowering.lower(this, join);
-      case Join join -> new JoinLowering(this, join).lower();
+      case Join join -> joins.lower(join);
       case Aggregate aggregate -> aggregate(aggregate);
       case Sort sort -> sort(sort);
       case Union union -> union(union);
@@ -150,6 +166,7 @@ public final class RelLowering implements PlanLowering {
 
       case TableScan scan -> tableScan(scan);
       case Uncollect uncollect -> laterals.function(uncollect);
+      case PerRowJoin join -> joins.lower(join, laterals);
       case Correlate correlate -> laterals.join(correlate);
 
       default -> throw new IllegalStateException("cannot lower " + rel);
@@ -212,17 +229,7 @@ public final class RelLowering implements PlanLowering {
       PhysicalPlan input = lower(sort.getInput());
       return new PhysicalPlan.Limit(input, limit, offset, input.columns(), notes(sort));
     }
-    List<SortKey> keys = new ArrayList<>();
-    for (RelFieldCollation collation : collations) {
-      boolean descending = collation.getDirection().isDescending();
-      boolean nullsFirst =
-          switch (collation.nullDirection) {
-            case FIRST -> true;
-            case LAST -> false;
-            case UNSPECIFIED -> descending;
-          };
-      keys.add(new SortKey(collation.getFieldIndex(), descending, nullsFirst));
-    }
+    List<SortKey> keys = collations.stream().map(RelLowering::sortKey).toList();
     WantedOrder wanted = new WantedOrder(keys, limit, offset, limit != null || isLocking(sort));
     PhysicalPlan byIndex = IndexOrderLowering.sort(this, sort, wanted);
     if (byIndex != null) {
@@ -240,7 +247,20 @@ public final class RelLowering implements PlanLowering {
     return path != null && path.columns().contains(ScanRequest.ROW_ID);
   }
 
-  private Expression bigint(RexNode node) {
+  /** A sort key with an explicit position of NULL. */
+  public static SortKey sortKey(RelFieldCollation collation) {
+    boolean descending = collation.getDirection().isDescending();
+    boolean nullsFirst =
+        switch (collation.nullDirection) {
+          case FIRST -> true;
+          case LAST -> false;
+          case UNSPECIFIED -> descending;
+        };
+    return new SortKey(collation.getFieldIndex(), descending, nullsFirst);
+  }
+
+  /** The expression of a limit or an offset. */
+  public Expression bigint(RexNode node) {
     return switch (expression(node)) {
       case Expression.Constant constant ->
           new Expression.Constant(constant.value(), DataType.BIGINT);

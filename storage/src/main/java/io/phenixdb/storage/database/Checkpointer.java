@@ -71,6 +71,7 @@ final class Checkpointer {
   private final LogRetention retention;
   private final int segmentRows;
   private final @Nullable String databaseId;
+  private final boolean approximateJoins;
 
   /** What the next checkpoint freezes where the log is shared. */
   private final PendingAlignments agreed;
@@ -135,6 +136,7 @@ final class Checkpointer {
     this.retention = retention;
     this.segmentRows = segmentRows;
     this.databaseId = opened.databaseId();
+    this.approximateJoins = opened.approximateJoins();
     sequencer.onAlignment(
         (position, rows) -> agreed.add(position, rows, state, transactions.nextObjectId()));
     this.generation = opened.generation();
@@ -546,7 +548,8 @@ final class Checkpointer {
             header.sequences(),
             tables,
             databaseId,
-            indexes);
+            indexes,
+            approximateJoins);
     try {
       DatabaseDirectory owned = java.util.Objects.requireNonNull(directory);
       ManifestFile.write(owned.disk(), owned.path(), manifest);

@@ -129,7 +129,7 @@ public final class DatabaseFiles {
       return options.shared() == null ? ShardedEngine.open(database) : database;
     }
     LiveSettings settings =
-        new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()));
+        new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()), true);
     Shard first =
         new Shard(
             0, settings, Encryption.none(new LocalDisk()), new SnapshotRegistry(), ShardLogs.WHOLE);
@@ -196,8 +196,9 @@ public final class DatabaseFiles {
           options.shared() instanceof SharedLog shared && !shared.isNew()
               ? ShardLogs.WHOLE
               : ShardLogs.recover(directory, encryption, options.readOnly());
-      LiveSettings settings = new LiveSettings(wanted, directory, read);
       Manifest manifest = firstManifest(wanted, directory, encryption);
+      LiveSettings settings =
+          new LiveSettings(wanted, directory, read, manifest.approximateJoins());
       return EngineRecovery.recover(
           wanted,
           factory,
@@ -225,7 +226,8 @@ public final class DatabaseFiles {
         List.of(),
         List.of(),
         newDatabaseId(),
-        List.of());
+        List.of(),
+        true);
   }
 
   static String newDatabaseId() {

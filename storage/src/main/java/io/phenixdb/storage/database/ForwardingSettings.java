@@ -53,4 +53,9 @@ record ForwardingSettings(Supplier<EngineSettings> target) implements EngineSett
   public String checked(OperationSetting setting, String value) {
     return target.get().checked(setting, value);
   }
+
+  @Override
+  public boolean approximateJoins() {
+    return target.get().approximateJoins();
+  }
 }

@@ -28,6 +28,7 @@ final class LiveSettings implements EngineSettings {
   private final StorageOptions options;
   private final @Nullable DatabaseDirectory directory;
   private final SettingsFile.Settings read;
+  private final boolean approximateJoins;
   private volatile OperationOptions current;
   private volatile Map<String, String> kept;
   private volatile int engines = 1;
@@ -39,7 +40,11 @@ final class LiveSettings implements EngineSettings {
    * @param directory null in memory, where values are kept as long as the database is open
    */
   LiveSettings(
-      StorageOptions options, @Nullable DatabaseDirectory directory, SettingsFile.Settings read) {
+      StorageOptions options,
+      @Nullable DatabaseDirectory directory,
+      SettingsFile.Settings read,
+      boolean approximateJoins) {
+    this.approximateJoins = approximateJoins;
     this.options = options;
     this.directory = directory;
     this.read = read;
@@ -141,5 +146,10 @@ final class LiveSettings implements EngineSettings {
 
   private Path home() {
     return directory == null ? Path.of("") : directory.path();
+  }
+
+  @Override
+  public boolean approximateJoins() {
+    return approximateJoins;
   }
 }

@@ -54,4 +54,7 @@ public interface EngineSettings {
    * @throws io.phenixdb.storage.error.DatabaseException 22023 when it is no good
    */
   String checked(OperationSetting setting, String value);
+
+  /** Whether the release that created the database used vector indexes below joins. */
+  boolean approximateJoins();
 }

@@ -162,4 +162,9 @@ public enum SqlState {
   public String code() {
     return code;
   }
+
+  /** Whether it is of class 22, which a value causes. */
+  public boolean isDataException() {
+    return code().startsWith("22");
+  }
 }

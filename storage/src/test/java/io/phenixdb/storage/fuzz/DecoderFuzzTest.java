@@ -227,7 +227,8 @@ class DecoderFuzzTest {
                 new Manifest.TableFiles(
                     4, 5, List.of(new Manifest.SegmentFiles(6, Tier.COLD, "f", 7, 8, "e", 9)))),
             null,
-            List.of(new Manifest.IndexFile(10, "g", 11, 12)));
+            List.of(new Manifest.IndexFile(10, "g", 11, 12)),
+            false);
     byte[] text = JsonText.write(RecordJson.toJson(manifest)).getBytes(StandardCharsets.UTF_8);
     new Mutations(5, text)
         .feed(

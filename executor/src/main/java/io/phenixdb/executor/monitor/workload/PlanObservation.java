@@ -2,9 +2,9 @@ package io.phenixdb.executor.monitor.workload;
 
 import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.planner.advisor.Footprint;
-import io.phenixdb.planner.advisor.PlanCost;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
+import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 
 /**

@@ -82,7 +82,12 @@ public final class ExpressionText {
     return switch (expression) {
       case Expression.Column column -> name(column.index());
       case Expression.Constant constant -> constant(constant);
-      case Expression.Parameter parameter -> "?" + (parameter.index() + 1);
+      case Expression.Parameter parameter ->
+          parameter.index() == Expression.Parameter.ROW_GOAL
+              ? "row goal"
+              : parameter.index() < 0
+                  ? "(outer value " + -parameter.index() + ")"
+                  : "?" + (parameter.index() + 1);
       case Expression.Cast cast ->
           (cast.safe() ? "TRY_CAST(" : "CAST(")
               + text(cast.operand(), 0)

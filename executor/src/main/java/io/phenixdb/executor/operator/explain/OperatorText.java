@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator.explain;
 
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.AsofCondition;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexAccess;
@@ -172,6 +173,16 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       case PhysicalPlan.SetOperation operation ->
           of(operation.intersect() ? "Intersect" : "Except", operation.all() ? "ALL" : "DISTINCT");
       case PhysicalPlan.Apply apply -> of("Apply", apply.kind().name());
+      case AdaptivePlan.Guard guard -> of("Guard", ExpressionText.of(guard.condition(), List.of()));
+      case AdaptivePlan.ParameterizedJoin join -> of("ParameterizedJoin", join.name());
+      case AdaptivePlan.IncrementalTopN top ->
+          of("IncrementalTopN", ExpressionText.keys(top.keys(), names(top)))
+              .with("limit", condition(top.limit(), List.of()))
+              .with("offset", condition(top.offset(), List.of()))
+              .with(
+                  "sources",
+                  String.join(
+                      ", ", top.sources().stream().map(AdaptivePlan.OrderedSource::name).toList()));
       case ShardGather gather ->
           of("Gather", "")
               .with(

@@ -48,6 +48,7 @@ final class PlanJson {
     }
     children(inner, "subqueries", SubqueryPlans.of(plan));
     children(inner, "inputs", plan.inputs());
+    children(inner, "fallbacks", PlanText.shownFallbacks(plan, profile, verbose));
     out.append('\n').append(indent).append('}');
   }
 

@@ -84,6 +84,17 @@ public final class PlanText {
       // A fragment reads the shards that its gather names.
       append(input, depth + 1, "", plan instanceof ShardGather ? ShardRemarks.NONE : shards);
     }
+    for (PhysicalPlan fallback : shownFallbacks(plan, profile, verbose)) {
+      append(fallback, depth + 1, "fallback: ", shards);
+    }
+  }
+
+  /** The fallbacks that have run, or all in a verbose plan. */
+  static List<PhysicalPlan> shownFallbacks(
+      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
+    return plan.fallbacks().stream()
+        .filter(fallback -> verbose || (profile != null && profile.find(fallback) != null))
+        .toList();
   }
 
   private String figures(PhysicalPlan plan) {

@@ -79,7 +79,11 @@ interface Candidates {
 
     @Override
     public RowIds open() {
-      IndexCursor cursor = table.scanIndex(index, ranges, false);
+      return open(false);
+    }
+
+    RowIds open(boolean descending) {
+      IndexCursor cursor = table.scanIndex(index, ranges, descending);
       return new RowIds() {
         @Override
         public int next(long[] rowIds, int most) {

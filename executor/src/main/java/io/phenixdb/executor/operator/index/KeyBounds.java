@@ -33,6 +33,13 @@ interface KeyBounds {
           or(or.parts().stream().map(part -> of(part, types, compiler)).toList());
       case KeyCondition.OfColumn one ->
           lenient(new ColumnBounds(one.position(), types.get(one.position())).of(one, compiler));
+      case KeyCondition.When when -> {
+        Evaluator guard = compiler.apply(when.condition());
+        yield lenient(context ->
+            guard.value(context) instanceof Long truth && truth != 0
+                ? List.of(KeyBox.ALL)
+                : List.of());
+      }
       case KeyCondition.HasTerms terms ->
           throw new IllegalArgumentException("terms are no range of keys");
     };
@@ -47,7 +54,7 @@ interface KeyBounds {
       try {
         return bounds.boxes(context);
       } catch (DatabaseException e) {
-        if (!e.state().code().startsWith("22")) { // The class of data exceptions.
+        if (!e.state().isDataException()) {
           throw e;
         }
         return List.of(KeyBox.ALL);

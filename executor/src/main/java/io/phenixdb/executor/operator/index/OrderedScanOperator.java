@@ -15,13 +15,13 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.TableReader;
-import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class OrderedScanOperator implements Operator {
     /** The ids of the returned rows, by batch. */
     private final List<LongColumn> returned = new ArrayList<>();
 
-    private @Nullable IndexCursor cursor;
+    private Candidates.@Nullable RowIds cursor;
     private @Nullable BatchCursor rest;
     private @Nullable Choice alternative;
     private int batchRows;
@@ -146,8 +146,19 @@ public final class OrderedScanOperator implements Operator {
       if (found == null || (hasRivals && alternative().cost() <= FEW_ROWS && isLong())) {
         rest = rest();
       } else {
-        cursor = table.scanIndex(order.access().index(), ranges, isDescending());
+        cursor = walk();
       }
+    }
+
+    private Candidates.RowIds walk() {
+      LookupIndex index = order.access().index();
+      for (SortKey key : order.keys()) {
+        if (key.descending() != isDescending()) {
+          int width = index.columns().indexOf(plan.scan().tableColumns().get(key.column()));
+          return new MixedOrderRows(table, index, ranges, width, isDescending());
+        }
+      }
+      return new Candidates.InRanges(table, index, ranges).open(isDescending());
     }
 
     private boolean isDescending() {
@@ -169,7 +180,7 @@ public final class OrderedScanOperator implements Operator {
     @Override
     public @Nullable Batch next() {
       Batch rows = pending.next();
-      while (rows == null && cursor instanceof IndexCursor walk) {
+      while (rows == null && cursor instanceof Candidates.RowIds walk) {
         if (isTooCostly()) {
           cursor = null;
           rest = rest();
@@ -195,7 +206,7 @@ public final class OrderedScanOperator implements Operator {
       return expected > Math.max(FEW_ROWS, alternative().cost()) && isLong();
     }
 
-    private BatchCursor step(IndexCursor walk) {
+    private BatchCursor step(Candidates.RowIds walk) {
       long[] rowIds = new long[batchRows];
       int count = walk.next(rowIds, batchRows);
       cursor = count < batchRows ? null : walk;
@@ -205,8 +216,7 @@ public final class OrderedScanOperator implements Operator {
         return Cursors.empty();
       }
       FetchedRows fetched = unordered.rows();
-      CoveredColumn covered =
-          CoveredColumn.of(walk, order.access().index(), table.table(), fetched.columns());
+      CoveredColumn covered = walk.covered(fetched.columns());
       return fetched.fetch(table, rowIds, count, covered, context);
     }
 

@@ -6,15 +6,20 @@ import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.executor.operator.scan.TierFilter;
 import io.phenixdb.executor.operator.search.FilterIdentity.Asked;
 import io.phenixdb.executor.operator.search.RecentFilters.Passing;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.ColumnRange;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,15 @@ import org.jspecify.annotations.Nullable;
 public final class CandidateFilter {
   /** Share of the rows up to which an index finds them faster than a scan. */
   private static final double FEW = 0.03;
+
+  /**
+   * Share of the rows up to which a dictionary finds them faster than a search tests its
+   * candidates.
+   */
+  private static final double SELECTIVE = 0.25;
+
+  /** The dictionary of a larger table would not fit in the cache. */
+  private static final long MAX_DICTIONARY_ROWS = 12_000_000;
 
   private final PhysicalPlan.FilteredSearch plan;
   private final SearchFilter filter;
@@ -59,6 +73,10 @@ public final class CandidateFilter {
     this.allTiers = TierFilter.all(plan.tiers());
     FilterIdentity identity = filter.identity();
     this.asked = identity == null || !allTiers ? null : identity.asked(context);
+    if (plan.limit() instanceof Expression.Parameter limit
+        && limit.index() == Expression.Parameter.ROW_GOAL) {
+      shared = context.rowGoal().candidates();
+    }
   }
 
   /**
@@ -69,11 +87,12 @@ public final class CandidateFilter {
     if (filter.condition() == null || shared != null || !allTiers) {
       return false;
     }
-    if (asked == null) {
-      return true;
-    }
-    if (known(asked) != null) {
+    if (asked != null && known(asked) != null) {
       return false;
+    }
+    shared = filter.share().get() <= SELECTIVE ? byMembers(false) : null;
+    if (shared != null || asked == null) {
+      return shared == null;
     }
     comesOften = filter.recent().comesOften(asked, table().estimatedRows());
     return !comesOften;
@@ -100,7 +119,7 @@ public final class CandidateFilter {
   /** The ids of the candidates for an input row, or null when every row of the table is one. */
   public @Nullable RowIdSet rowIds(@Nullable Batch input, int inputRow) {
     if (filter.condition() == null && allTiers) {
-      return null;
+      return shared;
     }
     if (condition.perInputRow()) {
       RowIdSet rows = new RowIdSet();
@@ -121,6 +140,9 @@ public final class CandidateFilter {
     if (known == null && lookup != null && !comesOften && filter.share().get() <= FEW) {
       return lookedUp(lookup);
     }
+    if (known == null && byMembers(true) instanceof RowIdSet rows) {
+      return rows;
+    }
     long version = table().version();
     if (known != null && known.version() == version) {
       return known.rows();
@@ -132,6 +154,62 @@ public final class CandidateFilter {
       filter.recent().put(asked, new Passing(version, next, readTo, rows));
     }
     return rows;
+  }
+
+  /**
+   * The rows that pass, found by a dictionary of JSON members; or null.
+   *
+   * @param beforeScan whether the table would be scanned otherwise, so that building one is free
+   */
+  private @Nullable RowIdSet byMembers(boolean beforeScan) {
+    MemberFilter members = filter.members();
+    long size = table().estimatedRows();
+    if (members == null || !allTiers || size > MAX_DICTIONARY_ROWS) {
+      return null;
+    }
+    try {
+      if (!(members.key(plan, context) instanceof MemberDictionary.Key key)) {
+        return null;
+      }
+      MemberDictionary dictionary = filter.recent().find(key);
+      if (dictionary == null && !beforeScan && !filter.recent().comesOften(key, size)) {
+        return null;
+      }
+      dictionary = dictionary == null ? new MemberDictionary(key) : dictionary;
+      filter.recent().put(key, dictionary);
+      dictionary.catchUp(table(), context.statistics(plan), context);
+      return byMembers(members, dictionary);
+    } catch (DatabaseException e) {
+      if (!e.state().isDataException()) {
+        throw e;
+      }
+      return null; // The value may be of a row that is deleted, or that another condition rejects.
+    }
+  }
+
+  private @Nullable RowIdSet byMembers(MemberFilter members, MemberDictionary dictionary) {
+    long covered = dictionary.coveredBelow(table());
+    RowIdSet rows = covered == 0 ? null : members.rows(dictionary, context);
+    if (rows == null) {
+      return null;
+    }
+    if (members.rest() != null) {
+      int[] columns = scannedColumns();
+      columns[members.position()] = ScanRequest.ROW_ID; // The documents need not be read.
+      RowIdSet others = new RowIdSet();
+      scan(new RowCondition(plan, List.of(), members.rest(), context), columns, null, 0, 1, others);
+      rows = rows.intersection(others);
+    }
+    scan(null, 0, covered, rows);
+    return rows;
+  }
+
+  /** The columns of the filter, then the row id. */
+  private int[] scannedColumns() {
+    return IntStream.concat(
+            plan.filterColumns().stream().mapToInt(Integer::intValue),
+            IntStream.of(ScanRequest.ROW_ID))
+        .toArray();
   }
 
   /** What is known and holds for this transaction, or null. */
@@ -172,15 +250,28 @@ public final class CandidateFilter {
    * @return a row id beyond all rows that were seen
    */
   private long scan(@Nullable Batch input, int inputRow, long firstRowId, RowIdSet passing) {
+    return scan(condition, scannedColumns(), input, inputRow, firstRowId, passing);
+  }
+
+  private long scan(
+      RowCondition test,
+      int[] columns,
+      @Nullable Batch input,
+      int inputRow,
+      long firstRowId,
+      RowIdSet passing) {
     List<ColumnRange> ranges = SegmentScanOperator.bounds(filter.ranges(), context);
     if (ranges == null) {
       return firstRowId;
     }
-    int[] columns = new int[plan.filterColumns().size() + 1];
-    for (int i = 0; i < columns.length - 1; i++) {
-      columns[i] = plan.filterColumns().get(i);
+    if (plan.filter() instanceof Expression.Call call
+        && call.function() == LogicOperator.IS_NULL
+        && call.arguments().getFirst() instanceof Expression.Column column
+        && column.type().kind() == TypeKind.VECTOR
+        && column.index() >= plan.inputWidth()) {
+      ranges.add(ColumnRange.ofNull(plan.filterColumns().get(column.index() - plan.inputWidth())));
     }
-    columns[columns.length - 1] = ScanRequest.ROW_ID;
+
     ScanRequest request = new ScanRequest(columns, ranges, plan.tiers()).from(firstRowId);
     long next = firstRowId;
     try (BatchCursor cursor = table().scan(request, context.statistics(plan))) {
@@ -188,7 +279,7 @@ public final class CandidateFilter {
         context.checkCancelled();
         LongColumn ids = (LongColumn) batch.column(columns.length - 1);
         next = Math.max(next, ids.get(batch.size() - 1) + 1);
-        condition.collect(input, inputRow, batch, ids, passing);
+        test.collect(input, inputRow, batch, ids, passing);
       }
     }
     filter.share().observe(passing.size(), table().estimatedRows());

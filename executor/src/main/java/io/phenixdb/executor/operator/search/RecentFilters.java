@@ -25,10 +25,10 @@ public final class RecentFilters {
    */
   private static final int ROWS_FOR_A_SEARCH = 50_000;
 
-  private final Cache<Asked, Entry> entries =
+  private final Cache<Record, Entry> entries =
       Caffeine.newBuilder()
           .maximumWeight(MOST_BYTES)
-          .weigher((Asked asked, Entry entry) -> entry.bytes())
+          .weigher((Record key, Entry entry) -> entry.bytes())
           .executor(Runnable::run)
           .build();
 
@@ -42,11 +42,25 @@ public final class RecentFilters {
    */
   record Passing(long version, long nextRowId, long readTo, RowIdSet rows) {}
 
-  private record Entry(int searches, @Nullable Passing passing) {
+  private record Entry(
+      int searches, @Nullable Passing passing, @Nullable MemberDictionary dictionary) {
     int bytes() {
       long rows = passing == null ? 0 : passing.rows().memoryBytes();
-      return (int) Math.min(Integer.MAX_VALUE, ENTRY_BYTES + rows);
+      return (int)
+          Math.min(
+              Integer.MAX_VALUE,
+              ENTRY_BYTES + rows + (dictionary == null ? 0 : dictionary.memoryBytes()));
     }
+  }
+
+  /** The dictionary of some members, or null. */
+  @Nullable MemberDictionary find(MemberDictionary.Key key) {
+    return entries.getIfPresent(key) instanceof Entry entry ? entry.dictionary() : null;
+  }
+
+  /** Remembers a dictionary, or accounts for its growth. */
+  void put(MemberDictionary.Key key, MemberDictionary dictionary) {
+    entries.put(key, new Entry(0, null, dictionary));
   }
 
   /** What is known about a filter, or null. */
@@ -58,7 +72,7 @@ public final class RecentFilters {
   /** Remembers the rows that pass a filter. */
   void put(Asked filter, Passing passing) {
     passing.rows().keep();
-    entries.put(filter, new Entry(0, passing));
+    entries.put(filter, new Entry(0, passing, null));
   }
 
   /**
@@ -67,13 +81,13 @@ public final class RecentFilters {
    *
    * @param rows of the table
    */
-  boolean comesOften(Asked filter, long rows) {
+  boolean comesOften(Record filter, long rows) {
     Entry entry = entries.getIfPresent(filter);
     int searches = entry == null ? 0 : entry.searches();
     if (searches * (long) ROWS_FOR_A_SEARCH >= rows) {
       return true;
     }
-    entries.put(filter, new Entry(searches + 1, null));
+    entries.put(filter, new Entry(searches + 1, null, null));
     return false;
   }
 }

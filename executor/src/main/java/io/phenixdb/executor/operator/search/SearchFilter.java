@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ranges bounds that it implies, for skipping blocks
  * @param lookup returns the ids of the rows that pass, or null when no key or index fits
  * @param identity under which others ask the same, or null when each run may ask something else
+ * @param members its conditions on members of a JSON column, or null
  * @param share of the rows that passed last
  * @param recent which rows passed what was asked, by all searches of the database
  */
@@ -25,6 +26,7 @@ public record SearchFilter(
     List<SegmentScanOperator.Range> ranges,
     @Nullable Operator lookup,
     @Nullable FilterIdentity identity,
+    @Nullable MemberFilter members,
     FilterSelectivity share,
     RecentFilters recent) {
 
@@ -41,6 +43,7 @@ public record SearchFilter(
         ranges,
         lookup,
         FilterIdentity.of(plan, compiler),
+        MemberFilter.of(plan, compiler),
         new FilterSelectivity(),
         recent);
   }

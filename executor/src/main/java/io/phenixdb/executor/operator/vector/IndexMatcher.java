@@ -60,19 +60,25 @@ final class IndexMatcher implements VectorMatcher {
     if (bounds.count() == 0 || Double.isNaN(bounds.radius())) {
       return new long[0];
     }
-    boolean all = bounds.count() >= Integer.MAX_VALUE - 8;
-    boolean asks = !all && candidates.areAsked();
-    VectorMatches matches = asks ? nearestAsking(input, row, query) : null;
+    VectorMatches matches = nearest(input, row, query, bounds.count());
+    long[] rowIds = Arrays.copyOf(matches.rowIds(), matches.count());
+    return bounds.limitsDistance() ? verified(rowIds, query) : rowIds;
+  }
+
+  /** The nearest rows that pass the filter for an input row. */
+  VectorMatches nearest(Batch input, int row, float[] query, int count) {
+    boolean all = count >= Integer.MAX_VALUE - 8;
+    VectorMatches matches =
+        !all && candidates.areAsked() ? nearestAsking(input, row, query, count) : null;
     if (matches == null) {
       RowIdSet filter = candidates.rowIds(input, row);
       matches =
           all
               ? index.within(query, bounds.radius(), filter)
-              : index.nearest(query, bounds.count(), plan.accuracyPercent(), filter);
+              : index.nearest(query, count, plan.accuracyPercent(), filter);
     }
     count(matches);
-    long[] rowIds = Arrays.copyOf(matches.rowIds(), matches.count());
-    return bounds.limitsDistance() ? verified(rowIds, query) : rowIds;
+    return matches;
   }
 
   private void count(VectorMatches matches) {
@@ -83,10 +89,9 @@ final class IndexMatcher implements VectorMatcher {
   }
 
   /** The nearest rows that pass the filter, or null when too few near the query do. */
-  private @Nullable VectorMatches nearestAsking(Batch input, int row, float[] query) {
+  private @Nullable VectorMatches nearestAsking(Batch input, int row, float[] query, int count) {
     CandidateRows filter = candidates.asked(input, row);
-    VectorMatches matches =
-        index.nearestAsking(query, bounds.count(), plan.accuracyPercent(), filter);
+    VectorMatches matches = index.nearestAsking(query, count, plan.accuracyPercent(), filter);
     candidates.passingShare().observe(filter.passed(), filter.asked());
     return matches;
   }

@@ -8,8 +8,12 @@ import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.executor.operator.search.SearchFilter;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,8 @@ public final class VectorSearchOperator implements Operator {
   private final @Nullable Evaluator offset;
   private final @Nullable Evaluator radius;
   private final SearchFilter filter;
+  private final PhysicalPlan.VectorSearch nullVectors;
+  private final SearchFilter nullFilter;
   private final int[] columns;
 
   /**
@@ -46,7 +52,7 @@ public final class VectorSearchOperator implements Operator {
       @Nullable Evaluator limit,
       @Nullable Evaluator offset,
       @Nullable Evaluator radius,
-      SearchFilter filter) {
+      Function<PhysicalPlan.FilteredSearch, SearchFilter> filters) {
     this.plan = plan;
     this.input = input;
     this.inputTypes = List.copyOf(inputTypes);
@@ -54,7 +60,9 @@ public final class VectorSearchOperator implements Operator {
     this.limit = limit;
     this.offset = offset;
     this.radius = radius;
-    this.filter = filter;
+    this.filter = filters.apply(plan);
+    this.nullVectors = plan.ofNullVectors();
+    this.nullFilter = filters.apply(nullVectors);
     this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
   }
 
@@ -62,18 +70,36 @@ public final class VectorSearchOperator implements Operator {
   public BatchCursor open(ExecutionContext context) {
     SearchBounds bounds = SearchBounds.of(limit, offset, radius, plan.radiusInclusive(), context);
     RowCondition condition = new RowCondition(plan, inputTypes, filter.condition(), context);
+    CandidateFilter candidates = new CandidateFilter(plan, filter, condition, context);
+    NullDistances nulls =
+        new NullDistances(
+            plan,
+            candidates,
+            () -> context.once(nullVectors, () -> withoutVector(context)),
+            context);
     VectorMatcher matcher =
         plan.index() == null
             ? new ScanMatcher(plan, bounds, condition, context)
-            : new IndexMatcher(
-                plan,
-                plan.index(),
-                bounds,
-                new CandidateFilter(plan, filter, condition, context),
-                context);
+            : new IndexMatcher(plan, plan.index(), bounds, candidates, context);
+    if (plan.ranked() != null) {
+      return new RankedCursor(
+          (IndexMatcher) matcher,
+          nulls,
+          (VectorColumn) query.evaluate(Evaluator.ONE_ROW, context),
+          bounds.count(),
+          columns);
+    }
     if (!bounds.limitsDistance()) {
-      matcher = new NullDistanceMatcher(matcher, plan, bounds, condition, context);
+      matcher = nulls.after(matcher, bounds.count());
     }
     return new VectorSearchCursor(plan, columns, input.open(context), query, matcher, context);
+  }
+
+  /** They are cached like the rows of any other filter. */
+  private RowIdSet withoutVector(ExecutionContext context) {
+    RowCondition isNull =
+        new RowCondition(nullVectors, inputTypes, nullFilter.condition(), context);
+    return Objects.requireNonNull(
+        new CandidateFilter(nullVectors, nullFilter, isNull, context).rowIds(null, 0));
   }
 }

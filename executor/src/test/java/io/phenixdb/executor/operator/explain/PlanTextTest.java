@@ -116,6 +116,7 @@ class PlanTextTest {
             condition(LogicOperator.EQUAL, column(0, DataType.VARCHAR), text("Theory")),
             PhysicalPlan.FilterAccess.NONE,
             List.of(0, 1),
+            null,
             List.of(
                 new PlanColumn("id", LONG, false), new PlanColumn("topic", DataType.VARCHAR, true)),
             new PlanNotes(10, 42, List.of("the filter runs inside the search")));

@@ -58,6 +58,7 @@ class FilterIdentityTest {
             filter,
             PhysicalPlan.FilterAccess.NONE,
             List.of(0),
+            null,
             List.of(),
             NOTES),
         new ExpressionCompiler(plan -> {

@@ -113,6 +113,7 @@ class VectorSearchTest {
         filter,
         PhysicalPlan.FilterAccess.NONE,
         List.of(0),
+        null,
         columns(types),
         NOTES);
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.query;
 
+import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Clause;
@@ -12,6 +13,8 @@ import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.ChangingQueries;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -147,10 +150,32 @@ final class CommonTables {
                     .anyMatch(name -> name.names.equals(item.name.names));
         BoundQuery query =
             renamed(recursive ? recursion(item.query, scope) : queries.bind(item.query, scope));
-        return once ? computedOnce(query) : query;
+        return once ? computedOnce(query) : withBarrier(query);
       } finally {
         binding = false;
       }
+    }
+
+    /** MATERIALIZED changes a result in one way: a sort above it does not use a vector index. */
+    private BoundQuery withBarrier(BoundQuery query) {
+      return item instanceof MaterializedWithItem
+              && hasSearchableTable(query.rel())
+              && !queries.expressions().algebra().isCorrelated(query.rel())
+          ? new BoundQuery(OptimizerBarrier.materialized(query.rel()), query.columns())
+          : query;
+    }
+
+    private boolean hasSearchableTable(RelNode rel) {
+      if (AccessPath.of(rel) instanceof AccessPath path) {
+        return !queries
+            .expressions()
+            .relations()
+            .context()
+            .catalog()
+            .vectorIndexesOf(path.table().id())
+            .isEmpty();
+      }
+      return rel.getInputs().stream().anyMatch(this::hasSearchableTable);
     }
 
     /** A query that reads the row of an outer query, or a recursion's last step, runs each time. */

@@ -9,6 +9,8 @@ import static io.phenixdb.storage.column.type.DataType.INTEGER;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.storage.column.type.VectorElement;
+import io.phenixdb.storage.index.vector.Distance;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions of vectors. Two VECTOR operands have one dimension, checked again at run time (22000).
@@ -76,5 +78,11 @@ public enum VectorFunction implements ScalarFunction {
   @Override
   public Declaration declaration() {
     return declaration;
+  }
+
+  /** The distance that it computes, or null. */
+  public @Nullable Distance distance() {
+    String suffix = "_DISTANCE";
+    return name().endsWith(suffix) ? Distance.valueOf(name().replace(suffix, "")) : null;
   }
 }

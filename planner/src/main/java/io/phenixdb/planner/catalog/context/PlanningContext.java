@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     may only read
  * @param rewrites whether queries are rewritten to run faster; without it only what no query can
  *     run without is done, so that answers can be compared
+ * @param exactSearch whether only a plain nearest-neighbour query may be approximate
  * @param dialect of the text being planned
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
@@ -60,6 +61,7 @@ public record PlanningContext(
     LongSupplier newObjectId,
     boolean internal,
     boolean rewrites,
+    boolean exactSearch,
     Dialect dialect,
     boolean externalAccess,
     boolean rowSecurity,
@@ -100,6 +102,7 @@ public record PlanningContext(
         statistics,
         newObjectId,
         false,
+        true,
         true,
         Dialect.STANDARD,
         true,
@@ -245,6 +248,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
+        exactSearch,
         dialect,
         externalAccess,
         rowSecurity,
@@ -369,6 +373,7 @@ public record PlanningContext(
         newObjectId,
         internal,
         rewrites,
+        exactSearch,
         rules,
         externalAccess,
         rowSecurity,

@@ -23,6 +23,9 @@ public interface PlanLowering {
    */
   int accuracyPercent();
 
+  /** The physical plan of a part of the query that is not optimized yet. */
+  PhysicalPlan plan(RelNode query);
+
   /** The physical plan of an input. */
   PhysicalPlan lower(RelNode rel);
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.convention;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -7,9 +8,11 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and copies logical operators. Stateless. */
@@ -67,5 +70,30 @@ public final class Plans {
   /** Whether a plan has an operator of a type, outside of its subqueries. */
   public static boolean has(RelNode plan, Class<? extends RelNode> type) {
     return type.isInstance(plan) || plan.getInputs().stream().anyMatch(input -> has(input, type));
+  }
+
+  /** A copy of an operator with one equivalent input. */
+  public static RelNode withInput(RelNode rel, int position, RelNode input) {
+    List<RelNode> inputs = new ArrayList<>(rel.getInputs());
+    inputs.set(position, input);
+    return replaced(rel, inputs);
+  }
+
+  /** References to all columns of an operator, in a list that may be changed. */
+  public static List<RexNode> columns(RelNode rel) {
+    return new ArrayList<>(rel.getCluster().getRexBuilder().identityProjects(rel.getRowType()));
+  }
+
+  /** The rows that pass some conditions; the input itself for none. */
+  public static RelNode filter(RelNode input, List<RexNode> conditions) {
+    return conditions.isEmpty()
+        ? input
+        : LogicalFilter.create(
+            input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions));
+  }
+
+  /** The estimated number of rows. */
+  public static double rows(RelNode rel) {
+    return rel.getCluster().getMetadataQuery().getRowCount(rel);
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -78,6 +79,12 @@ public final class Rewrites {
       }
     }.visitEach(expressions);
     return windows;
+  }
+
+  /** Whether all window functions of a projection are partitioned by an expression. */
+  public static boolean isPartitionKey(Project project, RexNode value) {
+    return windows(project.getProjects()).stream()
+        .allMatch(over -> over.getWindow().partitionKeys.contains(value));
   }
 
   /** Rewrites each operator of a plan after its inputs. */

@@ -99,7 +99,9 @@ public final class FragmentPlanner {
     if (original instanceof ModifyPlan.Lock) {
       return Placement.atCoordinator(original); // It locks rows as it reads them.
     }
-    PhysicalPlan plan = OperatorCopy.withExpressions(original, this::withSubqueriesCut);
+    PhysicalPlan plan =
+        OperatorCopy.withExpressions(
+            OperatorCopy.withFallbacks(original, this::cut), this::withSubqueriesCut);
     List<Placement> inputs = new ArrayList<>();
     for (PhysicalPlan input : plan.inputs()) {
       inputs.add(place(input));

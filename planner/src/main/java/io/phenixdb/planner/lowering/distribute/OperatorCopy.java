@@ -38,6 +38,7 @@ final class OperatorCopy {
     for (int i = 0; i < old.size(); i++) {
       inputs.put(old.get(i), newInputs.get(i));
     }
+    plan.fallbacks().forEach(fallback -> inputs.putIfAbsent(fallback, fallback));
     this.expressions = expressions;
   }
 
@@ -46,6 +47,16 @@ final class OperatorCopy {
     return inputs.isEmpty()
         ? plan
         : (PhysicalPlan) new OperatorCopy(plan, inputs, UnaryOperator.identity()).record(plan);
+  }
+
+  /** The operator with each of its fallbacks replaced. */
+  static PhysicalPlan withFallbacks(PhysicalPlan plan, UnaryOperator<PhysicalPlan> replacement) {
+    if (plan.fallbacks().isEmpty()) {
+      return plan;
+    }
+    OperatorCopy copy = new OperatorCopy(plan, plan.inputs(), UnaryOperator.identity());
+    plan.fallbacks().forEach(fallback -> copy.inputs.put(fallback, replacement.apply(fallback)));
+    return (PhysicalPlan) copy.record(plan);
   }
 
   /** The operator with each of its own expressions replaced. */

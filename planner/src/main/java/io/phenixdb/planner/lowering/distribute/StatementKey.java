@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.builtin.LockFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -74,7 +75,12 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
           case ModifyPlan.OfTable change ->
               catalog.sharding().of(change.table().id()) != null
                   && !mayFireTrigger(change, catalog);
-          case ShardGather _, PhysicalPlan.Apply _, PhysicalPlan.SetOperation _ -> true;
+          case ShardGather _,
+              PhysicalPlan.Apply _,
+              AdaptivePlan _,
+              PhysicalPlan.WorkingTable _,
+              PhysicalPlan.SetOperation _ ->
+              true;
           default -> ShardSafety.allowsKind(plan);
         };
     return itself

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.estimate;
 
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -30,6 +31,7 @@ public final class ColumnOrigins {
               ? of(project.getInput(), reference.getIndex())
               : null;
       case Filter filter -> of(filter.getInput(), field);
+      case OptimizerBarrier barrier -> of(barrier.getInput(), field);
       case Sort sort -> of(sort.getInput(), field);
       case Join join -> {
         int left = join.getLeft().getRowType().getFieldCount();

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.estimate;
 
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.selectivity.ConditionShare;
@@ -17,8 +18,10 @@ import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowCounts extends RelMetadataQuery {
   private static final double UNKNOWN_GROUP_SHARE = 0.1;
+
+  /** A limit that is a parameter is taken to be the size of a page. */
+  private static final double UNKNOWN_LIMIT = 50;
 
   private final Map<RelNode, Double> rows = new IdentityHashMap<>();
 
@@ -85,6 +91,8 @@ public final class RowCounts extends RelMetadataQuery {
       case Filter filter -> getRowCount(filter.getInput()) * share(filter);
       case Project project -> getRowCount(project.getInput());
       case Join join -> joined(join);
+      case Sort sort when sort.fetch instanceof RexDynamicParam ->
+          Math.min(getRowCount(sort.getInput()), UNKNOWN_LIMIT);
       case Aggregate aggregate -> groups(aggregate);
       default -> super.getRowCount(node);
     };
@@ -156,6 +164,12 @@ public final class RowCounts extends RelMetadataQuery {
   }
 
   private double groups(Aggregate aggregate) {
+    // The keys that a join passes on have no statistics, and are taken to be distinct.
+    if (aggregate.getGroupCount() > 0
+        && aggregate.getInput().stripped() instanceof Project keys
+        && keys.getInput().stripped() instanceof LoweredRel outer) {
+      return getRowCount(outer);
+    }
     double groups = 0;
     for (ImmutableBitSet set : aggregate.getGroupSets()) {
       groups += new DistinctRows(this).of(aggregate.getInput(), set);

@@ -1,5 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -13,6 +16,8 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.apache.calcite.util.mapping.Mapping;
+import org.apache.calcite.util.mapping.MappingType;
 import org.apache.calcite.util.mapping.Mappings;
 
 /**
@@ -56,5 +61,44 @@ public final class ColumnPruner extends RelFieldTrimmer {
     ImmutableBitSet kept = barrier.volatileColumns();
     TrimResult input = trimChild(barrier, barrier.getInput(), used.union(kept), extra);
     return result(new VolatileBarrier(input.left, Mappings.apply(input.right, kept)), input.right);
+  }
+
+  /** Called by the superclass. */
+  public TrimResult trimFields(
+      OptimizerBarrier barrier, ImmutableBitSet used, Set<RelDataTypeField> extra) {
+    TrimResult input = trimChild(barrier, barrier.getInput(), used, extra);
+    return result(barrier.copy(barrier.getTraitSet(), List.of(input.left)), input.right);
+  }
+
+  /** Called by the superclass. */
+  public TrimResult trimFields(
+      SegmentScan scan, ImmutableBitSet used, Set<RelDataTypeField> extra) {
+    return result(
+        new SegmentScan(scan.getCluster(), scan.path().withColumns(used.asList())),
+        createMapping(used, scan.getRowType().getFieldCount()));
+  }
+
+  /** Called by the superclass. The columns of the right side stay. */
+  public TrimResult trimFields(PerRowJoin join, ImmutableBitSet used, Set<RelDataTypeField> extra) {
+    int width = join.getInput().getRowType().getFieldCount();
+    TrimResult input =
+        trimChild(
+            join,
+            join.getInput(),
+            used.intersect(ImmutableBitSet.range(width))
+                .union(ImmutableBitSet.of(join.arguments())),
+            Set.of());
+    PerRowJoin trimmed =
+        join.over(input.left, join.arguments().stream().map(input.right::getTarget).toList());
+    Mapping mapping =
+        Mappings.create(
+            MappingType.INVERSE_SURJECTION,
+            join.getRowType().getFieldCount(),
+            trimmed.getRowType().getFieldCount());
+    input.right.forEach(pair -> mapping.set(pair.source, pair.target));
+    for (int field = width; field < mapping.getSourceCount(); field++) {
+      mapping.set(field, field - width + input.left.getRowType().getFieldCount());
+    }
+    return result(trimmed, mapping);
   }
 }

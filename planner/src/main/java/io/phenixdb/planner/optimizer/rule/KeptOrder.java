@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ final class KeptOrder {
         switch (rel) {
           case Project project -> wanted;
           case Filter filter -> wanted;
+          case OptimizerBarrier barrier -> wanted;
           case Aggregate aggregate -> readsInOrder(aggregate);
           // LIMIT takes the first rows of that order.
           case Sort limit -> limit.getCollation().getFieldCollations().isEmpty();

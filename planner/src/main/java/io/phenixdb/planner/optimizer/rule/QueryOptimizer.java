@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.pgm.GraphTrimmer;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
@@ -75,41 +76,53 @@ public final class QueryOptimizer {
 
   private final PlanningContext context;
   private final List<RelOptRule> graphRules;
+  private final PlanLowering lowering;
+  private final UnaryOperator<RelNode> pushdown;
 
   /**
    * An optimizer for one query.
    *
    * @param graphRules rules of the graph adapter
-   */
-  public QueryOptimizer(PlanningContext context, List<RelOptRule> graphRules) {
-    this.context = context;
-    this.graphRules = List.copyOf(graphRules);
-  }
-
-  /**
-   * The rewritten plan; its leaves are access paths.
-   *
    * @param pushdown hands the parts that foreign servers compute over to them
    */
-  public RelNode optimize(RelNode query, UnaryOperator<RelNode> pushdown) {
-    RelNode plan = KeptOrder.of(query);
-    RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
+  public QueryOptimizer(
+      PlanLowering lowering, List<RelOptRule> graphRules, UnaryOperator<RelNode> pushdown) {
+    this.context = lowering.context();
+    this.lowering = lowering;
+    this.graphRules = List.copyOf(graphRules);
+    this.pushdown = pushdown;
+  }
+
+  /** Steps 1 to 3, which do not depend on costs. */
+  public RelNode normalize(RelNode query) {
+    RelNode rel = decorrelated(KeptOrder.of(query), UNMERGED.create(query.getCluster(), null));
     if (!context.rewrites()) {
-      return SegmentScans.gather(
-          pushdown.apply(Rules.apply(decorrelated(plan, builder), graphRules)));
+      return rel;
     }
-    RelNode rel = decorrelated(plan, builder);
     rel = pushDown(rel.accept(new CommonFactors()));
     rel = rel.accept(new EmptyBranches());
     RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
     rel = implied.equals(rel) ? rel : pushDown(implied);
-    if (!Plans.has(
-        rel, Correlate.class)) { // the trimmer drops columns that a correlated side still reads
-      rel = new ColumnPruner(builder).trim(rel);
+    return Rules.apply(pruned(rel), new FirstPlacesRule());
+  }
+
+  /** A plan without the columns that nothing reads. */
+  public static RelNode pruned(RelNode plan) {
+    // The trimmer drops columns that a correlated side still reads.
+    RelNode rel =
+        Plans.has(plan, Correlate.class)
+            ? plan
+            : new ColumnPruner(UNMERGED.create(plan.getCluster(), null)).trim(plan);
+    return TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
+  }
+
+  /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
+  public RelNode optimize(RelNode plan) {
+    if (!context.rewrites()) {
+      return SegmentScans.gather(pushdown.apply(Rules.apply(plan, graphRules)));
     }
-    rel = TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
-    rel = Rules.apply(rel, new FirstPlacesRule());
-    rel = Rules.apply(rel, new VectorTopKRule(context), new VectorRangeRule(context));
+    RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
+    RelNode rel = Rules.apply(plan, new VectorTopKRule(lowering), new VectorRangeRule(context));
     rel = Rules.apply(rel, new TextTopKRule(context), new TextMatchRule(context));
     rel = Rules.apply(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
     rel = Rules.apply(rel, graphRules);
@@ -132,6 +145,7 @@ public final class QueryOptimizer {
     if (!Plans.has(rel, Correlate.class)) {
       return rel;
     }
+    rel = context.rewrites() ? PerRowJoin.extracted(rel, lowering) : rel;
     rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
     rel = rel.accept(new DependentFunctions(builder));
     rel = rel.accept(new UnrelatedJoins()).accept(new OuterEqualities());
@@ -177,7 +191,7 @@ public final class QueryOptimizer {
         CoreRules.FILTER_INTO_JOIN,
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
-        new FilterBarrierRule(),
+        new FilterPushdownRule(),
         CoreRules.FILTER_AGGREGATE_TRANSPOSE,
         CoreRules.FILTER_SET_OP_TRANSPOSE,
         CoreRules.FILTER_MERGE,

@@ -21,7 +21,7 @@ import org.apache.calcite.sql.SqlOperator;
  * {@code f() IS NOT NULL} for true and {@code f() AND f()} for one call. The terms of a condition
  * stay apart, so that the others can still use indexes.
  */
-final class VolatileCalls extends RexShuttle {
+public final class VolatileCalls extends RexShuttle {
   private final ExpressionBuilder builder;
 
   private VolatileCalls(ExpressionBuilder builder) {
@@ -29,7 +29,7 @@ final class VolatileCalls extends RexShuttle {
   }
 
   /** Whether a plan or one of its subqueries has a volatile call. */
-  static boolean areIn(RelNode plan) {
+  public static boolean areIn(RelNode plan) {
     return NestedQueries.anyCall(plan, call -> !call.getOperator().isDeterministic());
   }
 

@@ -88,7 +88,12 @@ public final class ConditionShare {
   private double disjunction(List<RexNode> operands) {
     double none = 1;
     for (RexNode operand : operands) {
-      none *= 1 - of(operand);
+      // The filter in "? IS NULL OR x = ?" is expected to be in use.
+      none *=
+          !RexUtil.containsInputRef(operand)
+                  && operands.stream().anyMatch(RexUtil::containsInputRef)
+              ? 1
+              : 1 - of(operand);
     }
     return 1 - none;
   }

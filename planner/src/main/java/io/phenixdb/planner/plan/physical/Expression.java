@@ -51,6 +51,9 @@ public sealed interface Expression {
   /** A statement parameter, counted from 0; a negative index counts from behind the last one. */
   @WireName("Parameter")
   record Parameter(int index, DataType type) implements Expression {
+    /** The index that stands for the number of rows that the enclosing top-N wants of a source. */
+    public static final int ROW_GOAL = Integer.MIN_VALUE;
+
     public Parameter {
       type = type.uncollated();
     }

@@ -35,6 +35,10 @@ public sealed interface KeyCondition {
     }
   }
 
+  /** A condition that reads no row is true, as in {@code ? IS NULL OR x = ?}. */
+  @WireName("When")
+  record When(Expression condition) implements KeyCondition {}
+
   /** How a column compares with a value. */
   enum Comparison {
     EQUAL,

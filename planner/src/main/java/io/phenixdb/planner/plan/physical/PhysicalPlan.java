@@ -1,5 +1,6 @@
 package io.phenixdb.planner.plan.physical;
 
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.foreign.ForeignQuery;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Column positions in expressions refer to the operator's input (left columns, then right
  * columns for joins).
  */
-public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan, ShardGather {
+public sealed interface PhysicalPlan
+    permits PhysicalPlan.Relational, ModifyPlan, ShardGather, AdaptivePlan {
 
   /** Output columns in order. */
   List<PlanColumn> columns();
@@ -37,6 +39,11 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
 
   /** The operators that this one reads from, in order. */
   List<PhysicalPlan> inputs();
+
+  /** Plans that run only if an assumption fails. They read the same tables as the inputs. */
+  default List<PhysicalPlan> fallbacks() {
+    return List.of();
+  }
 
   /** Operators that only read. */
   sealed interface Relational extends PhysicalPlan {}
@@ -209,6 +216,8 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
    * @param filter condition over input columns then {@code filterColumns}, evaluated inside the
    *     search, or null
    * @param filterAccess how the rows that pass the filter are found where they are few
+   * @param ranked if not null, the distance is one more column, and the input has one row of no
+   *     columns
    */
   @WireName("VectorSearch")
   record VectorSearch(
@@ -229,9 +238,39 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
       @Nullable Expression filter,
       FilterAccess filterAccess,
       List<Integer> tableColumns,
+      @NotSent @Nullable NullOrder ranked,
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Unary, FilteredSearch {
+    /** The same search with a filter that accepts only the rows without a vector. */
+    public VectorSearch ofNullVectors() {
+      Expression vector =
+          new Expression.Column(inputWidth(), table.columns().get(vectorColumn).type());
+      Expression isNull =
+          new Expression.Call(LogicOperator.IS_NULL, List.of(vector), DataType.BOOLEAN);
+      return new VectorSearch(
+          input,
+          table,
+          index,
+          vectorColumn,
+          distance,
+          query,
+          null,
+          null,
+          radius,
+          radiusInclusive,
+          outer,
+          accuracyPercent,
+          tiers,
+          List.of(vectorColumn),
+          isNull,
+          FilterAccess.NONE,
+          tableColumns,
+          null,
+          columns,
+          notes);
+    }
+
     @Override
     public int inputWidth() {
       return input.columns().size();
@@ -274,6 +313,9 @@ public sealed interface PhysicalPlan permits PhysicalPlan.Relational, ModifyPlan
     TableDefinition table();
 
     Set<Tier> tiers();
+
+    /** How many rows are wanted, or null for all. */
+    @Nullable Expression limit();
 
     /** Ordinals (or pseudo-columns) that the filter reads. */
     List<Integer> filterColumns();

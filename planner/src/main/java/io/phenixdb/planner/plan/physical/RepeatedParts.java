@@ -122,6 +122,7 @@ public final class RepeatedParts {
     return switch (expression) {
       case null -> true;
       case Expression.NextValue next -> false;
+      case Expression.Parameter parameter -> parameter.index() != Expression.Parameter.ROW_GOAL;
       case Expression.Call call when !call.function().isSteadyFor(Stability.ROW) -> false;
       default -> Operands.of(expression).stream().allMatch(RepeatedParts::isRepeatable);
     };

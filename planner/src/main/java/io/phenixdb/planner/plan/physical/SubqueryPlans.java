@@ -83,6 +83,9 @@ public final class SubqueryPlans {
       case PhysicalPlan.WithQueries queries -> Stream.empty();
       case PhysicalPlan.SetOperation operation -> Stream.empty();
       case PhysicalPlan.Apply apply -> Stream.empty();
+      case AdaptivePlan.Guard guard -> Stream.of(guard.condition());
+      case AdaptivePlan.ParameterizedJoin join -> Stream.empty();
+      case AdaptivePlan.IncrementalTopN top -> Stream.of(top.limit(), top.offset());
       case ShardGather gather -> gather.values().stream();
       case ModifyPlan.Lock lock ->
           Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));

@@ -19,7 +19,7 @@ import io.phenixdb.planner.logical.table.SystemTableAdapter;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.adapter.jdbc.ForeignRelation;
-import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.time.AggregateQueries;
@@ -248,7 +248,9 @@ final class CatalogRelations implements Relations {
     guard.read(view);
     BoundQuery rows = user.inside(view, () -> bind(query)).renamed(view.columnNames());
     return from(
-        view.name(), view.barrier() ? new SecurityBarrier(rows.rel()) : rows.rel(), rows.names());
+        view.name(),
+        view.barrier() ? OptimizerBarrier.security(rows.rel()) : rows.rel(),
+        rows.names());
   }
 
   /** A sequence read as a table shows its position, as in PostgreSQL. */

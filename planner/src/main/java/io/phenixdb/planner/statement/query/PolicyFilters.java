@@ -1,6 +1,6 @@
 package io.phenixdb.planner.statement.query;
 
-import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.security.policy.SecuredScan;
@@ -87,7 +87,7 @@ final class PolicyFilters {
             && !SubqueryParameters.hasOtherSubqueries(filter.getCondition())
             && !RexUtil.containsCorrelation(filter.getCondition())
         ? new SecuredScan(scan, filter.getCondition())
-        : new SecurityBarrier(filter.copy(filter.getTraitSet(), List.of(rows)));
+        : OptimizerBarrier.security(filter.copy(filter.getTraitSet(), List.of(rows)));
   }
 
   private static Set<Command> commands(List<RelHint> hints) {

@@ -19,6 +19,7 @@ import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.lowering.RelLowering;
+import io.phenixdb.planner.lowering.topn.TopNPlanner;
 import io.phenixdb.planner.optimizer.adapter.jdbc.Pushdown;
 import io.phenixdb.planner.optimizer.adapter.rpi.KeptVectors;
 import io.phenixdb.planner.optimizer.rule.LazySubqueries;
@@ -356,19 +357,20 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private PhysicalPlan plan(RelNode rel, SubqueryParameters subqueries) {
-    RelNode optimized =
-        new QueryOptimizer(context, graphs.rules(context))
-            .optimize(
-                withKeptVectors(
-                    subqueries.extract(LazySubqueries.rewritten(rel, subqueries)), subqueries),
-                plan -> pushedDown(plan, subqueries));
-    return lowering(subqueries).lower(optimized);
+    return lowering(subqueries)
+        .plan(
+            withKeptVectors(
+                subqueries.extract(LazySubqueries.rewritten(rel, subqueries)), subqueries));
   }
 
-  private RelNode pushedDown(RelNode rel, SubqueryParameters subqueries) {
-    return context.catalog().servers().isEmpty()
-        ? rel
-        : new Pushdown(lowering(subqueries)).apply(rel);
+  private PhysicalPlan optimized(RelNode rel, RelLowering lowering) {
+    QueryOptimizer optimizer =
+        new QueryOptimizer(
+            lowering,
+            graphs.rules(context),
+            plan ->
+                context.catalog().servers().isEmpty() ? plan : new Pushdown(lowering).apply(plan));
+    return new TopNPlanner(optimizer, lowering).plan(optimizer.normalize(rel));
   }
 
   private RelNode withKeptVectors(RelNode rel, SubqueryParameters subqueries) {
@@ -386,7 +388,8 @@ public final class StatementScope implements QueryPlanning {
             SubqueryParameters.isSubquery(index)
                 ? subqueries.lowered(index, each -> subquery(each, subqueries))
                 : null,
-        this::generated);
+        this::generated,
+        this::optimized);
   }
 
   private Expression subquery(RexSubQuery subquery, SubqueryParameters subqueries) {

@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record ColumnRange(
     int column, @Nullable Object lower, @Nullable Object upper, @Nullable TimeSpans spans) {
+  private static final TimeSpans ONLY_NULL =
+      TimeSpans.ofBounds(new long[] {TimeSpans.NULL, TimeSpans.NULL});
+
+  /** The range of NULL alone, for a column of any type. */
+  public static ColumnRange ofNull(int column) {
+    return new ColumnRange(column, null, null, ONLY_NULL);
+  }
+
   /** All values between two bounds. */
   public ColumnRange(int column, @Nullable Object lower, @Nullable Object upper) {
     this(column, lower, upper, null);

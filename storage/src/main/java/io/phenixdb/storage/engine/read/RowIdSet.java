@@ -153,6 +153,17 @@ public final class RowIdSet implements RowFilter {
     return words != null && (words[word(rowId)] & 1L << rowId) != 0;
   }
 
+  /** The ids that another set has too. */
+  public RowIdSet intersection(RowIdSet other) {
+    RowIdSet both = new RowIdSet();
+    forEach(rowId -> {
+      if (other.accepts(rowId)) {
+        both.add(rowId);
+      }
+    });
+    return both;
+  }
+
   /** Number of row ids. */
   public long size() {
     return paged + others.getLongCardinality();

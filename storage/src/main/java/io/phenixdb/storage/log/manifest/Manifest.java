@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param databaseId 32 random hexadecimal digits that tell this database from all others, also from
  *     those restored from its backups; null in manifests of earlier releases
  * @param indexes what vector indexes have saved; an index without a file is built at opening
+ * @param approximateJoins whether {@code exact_search} is off by default; false in a database that
+ *     an earlier release created
  */
 public record Manifest(
     long generation,
@@ -31,7 +33,8 @@ public record Manifest(
     List<SequenceAdvance> sequences,
     List<TableFiles> tables,
     @Nullable String databaseId,
-    List<IndexFile> indexes) {
+    List<IndexFile> indexes,
+    boolean approximateJoins) {
   public Manifest {
     sequences = List.copyOf(sequences);
     tables = List.copyOf(tables);
@@ -41,7 +44,16 @@ public record Manifest(
   /** The same state as that of another database. */
   public Manifest withDatabaseId(String id) {
     return new Manifest(
-        generation, applied, timestamp, nextObjectId, catalog, sequences, tables, id, indexes);
+        generation,
+        applied,
+        timestamp,
+        nextObjectId,
+        catalog,
+        sequences,
+        tables,
+        id,
+        indexes,
+        approximateJoins);
   }
 
   /** The same state without some segments. */
@@ -62,7 +74,8 @@ public record Manifest(
         sequences,
         left,
         databaseId,
-        indexes);
+        indexes,
+        approximateJoins);
   }
 
   /** The same state without files of indexes: whoever opens it builds them. */
@@ -76,7 +89,8 @@ public record Manifest(
         sequences,
         tables,
         databaseId,
-        List.of());
+        List.of(),
+        approximateJoins);
   }
 
   /**

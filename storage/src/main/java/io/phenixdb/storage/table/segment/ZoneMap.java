@@ -131,6 +131,9 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
     if (spans != null && min instanceof Long first && max instanceof Long last) {
       return spans.overlaps(first, last);
     }
+    if (spans != null && !spans.overlaps(TimeSpans.NULL + 1, Long.MAX_VALUE)) {
+      return false;
+    }
     Object smallest = min;
     Object largest = max;
     if (smallest == null || largest == null) {

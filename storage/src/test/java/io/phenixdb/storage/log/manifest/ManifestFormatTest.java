@@ -91,7 +91,8 @@ class ManifestFormatTest {
                     4096,
                     List.of(new SegmentFiles(8, Tier.WARM, "a.seg", 10, 11, "a.ends", 12)))),
             "0123456789abcdef0123456789abcdef",
-            List.of(new IndexFile(13, "a.vix", 14, 15)));
+            List.of(new IndexFile(13, "a.vix", 14, 15)),
+            false);
     ManifestFile.write(new LocalDisk(), folder, manifest);
     String text = Files.readString(folder.resolve("MANIFEST.json"));
     Map<?, ?> json = (Map<?, ?>) JsonText.read(text, "test");
@@ -317,7 +318,8 @@ class ManifestFormatTest {
             List.of(),
             List.of(),
             null,
-            List.of());
+            List.of(),
+            false);
     ManifestFile.write(new LocalDisk(), folder, manifest);
     assertEquals(manifest, ManifestFile.read(new LocalDisk(), folder));
     String text = Files.readString(folder.resolve("MANIFEST.json"));

@@ -5,7 +5,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.logical.type.Casts;
-import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.security.policy.SecuredScan;
@@ -84,7 +84,7 @@ public final class Pushdown {
         switch (rel) {
           case Filter _, SecuredScan _ -> filter(rel, needed);
           case Sort sort -> sort(sort, needed);
-          case SecurityBarrier barrier -> hidden(() -> inputs(barrier, needed));
+          case OptimizerBarrier barrier -> hidden(() -> inputs(barrier, needed));
           default -> null;
         };
     return partly != null ? partly : inputs(rel, needed);
@@ -117,7 +117,7 @@ public final class Pushdown {
     Supplier<RelNode> rows = () -> remote(split.select(), rel, read, RemoteSql.Ordering.NONE);
     return rel instanceof Filter filter
         ? filter.copy(filter.getTraitSet(), rows.get(), rest)
-        : new SecurityBarrier(LogicalFilter.create(hidden(rows), rest));
+        : OptimizerBarrier.security(LogicalFilter.create(hidden(rows), rest));
   }
 
   /**
@@ -218,7 +218,7 @@ public final class Pushdown {
       case LogicalJoin join -> needed.union(RelOptUtil.InputFinder.bits(join.getCondition()));
       case Aggregate aggregate -> ImmutableBitSet.of(RelOptUtil.getAllFields(aggregate));
       case Sort sort -> needed.union(ImmutableBitSet.of(sort.getCollation().getKeys()));
-      case SecurityBarrier _ -> needed;
+      case OptimizerBarrier _ -> needed;
       default -> needed.union(visibleColumns(rel));
     };
   }

@@ -16,14 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A distance between two vector expressions, recognised in whatever form orders rows as the
  * distance does: the call itself, a call under a cast, a distance plus or times a positive number,
- * and the negated inner product.
+ * and the negated inner product. Adding 0 asks for an exact sort.
  *
  * @param exact whether the expression is the distance itself, so that a bound on one is a bound on
  *     the other
  */
 record DistanceExpression(Distance distance, RexNode left, RexNode right, boolean exact) {
-
-  private static final String SUFFIX = "_DISTANCE";
 
   /** The distance in an expression that grows with it, or null. */
   static @Nullable DistanceExpression of(RexNode node) {
@@ -32,12 +30,8 @@ record DistanceExpression(Distance distance, RexNode left, RexNode right, boolea
     }
     List<RexNode> operands = call.getOperands();
     return switch (BuiltinOperator.functionOf(call)) {
-      case VectorFunction function when function.name().endsWith(SUFFIX) ->
-          new DistanceExpression(
-              Distance.valueOf(function.name().replace(SUFFIX, "")),
-              operands.get(0),
-              operands.get(1),
-              true);
+      case VectorFunction function when function.distance() instanceof Distance distance ->
+          new DistanceExpression(distance, operands.get(0), operands.get(1), true);
       case ArithmeticOperator.ADD -> scaled(operands, false);
       case ArithmeticOperator.MULTIPLY -> scaled(operands, true);
       case ArithmeticOperator.SUBTRACT ->
@@ -53,7 +47,7 @@ record DistanceExpression(Distance distance, RexNode left, RexNode right, boolea
     };
   }
 
-  private static @Nullable DistanceExpression innerProduct(RexNode node) {
+  static @Nullable DistanceExpression innerProduct(RexNode node) {
     return BuiltinOperator.functionOf(node) == VectorFunction.INNER_PRODUCT
         ? new DistanceExpression(
             Distance.DOT,
@@ -67,7 +61,7 @@ record DistanceExpression(Distance distance, RexNode left, RexNode right, boolea
     for (int i = 0; i < 2; i++) {
       if (operands.get(i) instanceof RexLiteral literal
           && literal.getValue() instanceof Number value
-          && (!positive || value.doubleValue() > 0)) {
+          && (positive ? value.doubleValue() > 0 : value.doubleValue() != 0)) {
         return inexact(of(operands.get(1 - i)));
       }
     }

@@ -68,7 +68,7 @@ public record KeptVectors(PlanLowering lowering) {
     return values;
   }
 
-  private boolean keeps(VectorIndexDefinition index, RexNode vector, AccessPath path) {
+  boolean keeps(VectorIndexDefinition index, RexNode vector, AccessPath path) {
     if (RexUtil.SubQueryFinder.find(vector) != null || RexUtil.containsCorrelation(vector)) {
       return false;
     }

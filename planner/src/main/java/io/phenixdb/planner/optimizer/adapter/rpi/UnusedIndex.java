@@ -35,15 +35,12 @@ public final class UnusedIndex {
     if (key.getDirection().isDescending()) {
       return "it finds the nearest rows, ORDER BY ... DESC asks for the farthest";
     }
-    if (key.nullDirection == RelFieldCollation.NullDirection.FIRST) {
-      return "NULLS FIRST asks for rows without a distance, which it does not hold";
-    }
-    if (sort.getCollation().getFieldCollations().size() > 1) {
-      return "it orders by the distance alone, ORDER BY has another key";
+    if (!sort.getCollation().getFieldCollations().getFirst().equals(key)) {
+      return "the distance is not the first key of ORDER BY";
     }
     if (sort.fetch == null) {
       return "without LIMIT every row is wanted";
     }
-    return "it does not serve lateral queries of this form";
+    return "it does not serve a query of this form";
   }
 }

@@ -9,6 +9,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -31,6 +32,7 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class VectorSearchRel extends SingleRel implements PhenixRel {
   private final AccessPath path;
   private final Search search;
+
+  /** If not null, the distance is one more column. */
+  private final @Nullable NullOrder ranked;
 
   /**
    * What is searched.
@@ -69,9 +74,19 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
 
   /** A search for each row of {@code input}. */
   public VectorSearchRel(RelOptCluster cluster, RelNode input, AccessPath path, Search search) {
+    this(cluster, input, path, search, null);
+  }
+
+  VectorSearchRel(
+      RelOptCluster cluster,
+      RelNode input,
+      AccessPath path,
+      Search search,
+      @Nullable NullOrder ranked) {
     super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE), input);
     this.path = path;
     this.search = search;
+    this.ranked = ranked;
   }
 
   /**
@@ -80,28 +95,31 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
    * @param places of the columns among those of the access path
    */
   @Nullable VectorSearchRel withColumns(List<Integer> places) {
-    return search.joinCondition() == null
+    return search.joinCondition() == null && ranked == null
         ? new VectorSearchRel(getCluster(), getInput(), path.withColumns(places), search)
         : null;
   }
 
   @Override
   public RelNode copy(RelTraitSet traits, List<RelNode> inputs) {
-    return new VectorSearchRel(getCluster(), inputs.get(0), path, search);
+    return new VectorSearchRel(getCluster(), inputs.get(0), path, search, ranked);
   }
 
   @Override
   protected RelDataType deriveRowType() {
     RelDataTypeFactory types = getCluster().getTypeFactory();
-    return types
-        .builder()
-        .addAll(getInput().getRowType().getFieldList())
-        .addAll(
-            search.outer()
-                ? nullable(types, SegmentScan.rowType(types, path)).getFieldList()
-                : SegmentScan.rowType(types, path).getFieldList())
-        .uniquify()
-        .build();
+    RelDataTypeFactory.Builder fields =
+        types
+            .builder()
+            .addAll(getInput().getRowType().getFieldList())
+            .addAll(
+                search.outer()
+                    ? nullable(types, SegmentScan.rowType(types, path)).getFieldList()
+                    : SegmentScan.rowType(types, path).getFieldList());
+    if (ranked != null) {
+      fields.add("$distance", SqlTypeName.DOUBLE).nullable(true);
+    }
+    return fields.uniquify().build();
   }
 
   private static RelDataType nullable(RelDataTypeFactory types, RelDataType row) {
@@ -135,7 +153,8 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
         .item("columns", path.columns())
         .itemIf("filter", path.filter(), path.filter() != null)
         .item("tiers", path.tiers())
-        .item("search", search);
+        .item("search", search)
+        .itemIf("ranked", ranked, ranked != null);
   }
 
   @Override
@@ -187,6 +206,7 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
         filter,
         access,
         path.columns(),
+        ranked,
         lowering.columns(getRowType()),
         lowering.notes(this, remarks(access)));
   }
@@ -196,7 +216,9 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
     return lookup == null
         ? new String[] {search.remark()}
         : new String[] {
-          search.remark(), "rows that pass are found " + lookup.notes().remarks().getFirst()
+          search.remark(),
+          "rows that pass are found "
+              + lookup.notes().remarks().stream().findFirst().orElse("by an index scan")
         };
   }
 

@@ -1,7 +1,10 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,13 +45,15 @@ public final class VectorTopKRule extends RelOptRule {
   private static final double MAX_INPUT_ROWS = 1_000;
 
   private final PlanningContext context;
+  private final PlanLowering lowering;
 
   /** A rule that sees the indexes of the context's catalog. */
-  public VectorTopKRule(PlanningContext context) {
+  public VectorTopKRule(PlanLowering lowering) {
     super(
         operand(Sort.class, operand(Project.class, operand(RelNode.class, any()))),
         "VectorTopKRule");
-    this.context = context;
+    this.context = lowering.context();
+    this.lowering = lowering;
   }
 
   @Override
@@ -58,10 +63,10 @@ public final class VectorTopKRule extends RelOptRule {
     RelNode source = call.rel(2);
     RexNode key = sortKey(sort, project);
     DistanceExpression distance = key == null ? null : DistanceExpression.of(key);
-    if (distance == null || sort.fetch == null) {
+    if (key == null || distance == null || sort.fetch == null) {
       return;
     }
-    RelNode search = search(source, distance, sort);
+    RelNode search = search(source, key, distance, sort);
     if (search != null) {
       RelNode projected =
           project.copy(project.getTraitSet(), search, project.getProjects(), project.getRowType());
@@ -91,17 +96,27 @@ public final class VectorTopKRule extends RelOptRule {
     return project.getProjects().get(collations.get(0).getFieldIndex());
   }
 
-  private @Nullable RelNode search(RelNode source, DistanceExpression distance, Sort sort) {
+  private @Nullable RelNode search(
+      RelNode source, RexNode key, DistanceExpression distance, Sort sort) {
     AccessPath alone = AccessPath.of(source);
     if (alone != null) {
       SearchChoice choice = SearchChoice.of(distance, alone, 0, context.catalog());
-      return choice == null
-          ? null
-          : new VectorSearchRel(
+      if (choice == null) {
+        return null;
+      }
+      // A threshold only cuts the nearest rows short. As a filter it would widen the search.
+      RankedVectors ranked =
+          Rank.of(key) instanceof Rank rank
+                  && RankedVectors.of(source, rank, lowering) instanceof RankedVectors found
+              ? found
+              : null;
+      RelNode search =
+          new VectorSearchRel(
               source.getCluster(),
               OneRow.create(source.getCluster()),
-              alone,
+              ranked == null ? alone : ranked.unbounded(),
               nearest(choice, distance, choice.query(), sort, null));
+      return ranked == null ? search : Plans.filter(search, ranked.thresholdsOf(ranked.call()));
     }
     RelNode node = source.stripped();
     return node instanceof Join join && join.getJoinType() == JoinRelType.INNER

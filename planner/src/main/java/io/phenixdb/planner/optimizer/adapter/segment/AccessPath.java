@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
@@ -28,6 +29,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
@@ -106,8 +108,26 @@ public record AccessPath(
   }
 
   /** The same with another filter over the fields of the table in the plan. */
-  AccessPath withFilter(RexNode other) {
+  public AccessPath withFilter(RexNode other) {
     return new AccessPath(optTable, table, columns, other, tiers);
+  }
+
+  /** The same without some conjuncts of its filter. */
+  public AccessPath without(List<RexNode> conditions, RexBuilder builder) {
+    List<RexNode> rest = new ArrayList<>(conjuncts());
+    rest.removeAll(conditions);
+    return new AccessPath(
+        optTable, table, columns, RexUtil.composeConjunction(builder, rest, true), tiers);
+  }
+
+  /** The same rows with one more column or pseudo-column of the table. */
+  public AccessPath withColumn(int column) {
+    return new AccessPath(
+        optTable,
+        table,
+        Stream.concat(columns.stream(), Stream.of(column)).toList(),
+        filter,
+        tiers);
   }
 
   /** The same rows without any columns. */

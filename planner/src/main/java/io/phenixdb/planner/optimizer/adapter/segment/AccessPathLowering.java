@@ -147,12 +147,19 @@ final class AccessPathLowering {
                 !TableIndexes.isPartial(table, index)
                     || implied.containsKey(index.columns().getLast()))
             .toList();
-    List<Expression> conjuncts = path.conjuncts().stream().map(lowering::expression).toList();
+    // The protocol between shards has neither optional conditions nor mixed directions.
+    boolean local = lowering.context().catalog().sharding().of(table.id()) == null;
+    List<Expression> conjuncts =
+        path.conjuncts().stream()
+            .map(lowering::expression)
+            .filter(conjunct -> local || !KeyConditions.isOptional(conjunct))
+            .toList();
     return new IndexChoice(
         table,
         complete,
         new Expression.Call(LogicOperator.AND, conjuncts, DataType.BOOLEAN),
-        kept == null ? Map.of() : kept.expressions());
+        kept == null ? Map.of() : kept.expressions(),
+        local);
   }
 
   /** False when the statistics show that the filter passes too many rows for an index. */
@@ -189,7 +196,11 @@ final class AccessPathLowering {
 
   /** How the rows that pass are found when a scan of all is not wanted. */
   PhysicalPlan.FilterAccess filterAccess() {
-    return new PhysicalPlan.FilterAccess(ranges(), lookup(index -> true));
+    PhysicalPlan lookup = lookup(index -> true);
+    List<List<IndexAccess>> alternatives =
+        lookup == null ? indexChoice().alternatives() : List.of();
+    return new PhysicalPlan.FilterAccess(
+        ranges(), alternatives.isEmpty() ? lookup : read(alternatives));
   }
 
   /** By column, the constants that the filter demands and the conjuncts that demand them. */

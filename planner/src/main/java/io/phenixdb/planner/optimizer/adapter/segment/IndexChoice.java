@@ -26,11 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexChoice {
   /** The scan counts the entries of at most so many alternatives. */
-  private static final int MAX_ALTERNATIVES = 3;
+  private static final int MAX_ALTERNATIVES = 6;
 
   private final TableDefinition table;
   private final List<IndexPrefix> indexes;
   private final Expression filter;
+  private final boolean mixesDirections;
   private final Map<Integer, Expression> generated;
 
   /**
@@ -39,12 +40,15 @@ final class IndexChoice {
    * @param indexes those that have all rows which pass the filter
    * @param filter over the columns of the table by their ordinals
    * @param generated what the generated columns of the table hold
+   * @param mixesDirections whether an order may change its direction once
    */
   IndexChoice(
       TableDefinition table,
       List<IndexPrefix> indexes,
       Expression filter,
-      Map<Integer, Expression> generated) {
+      Map<Integer, Expression> generated,
+      boolean mixesDirections) {
+    this.mixesDirections = mixesDirections;
     this.generated = generated;
     this.table = table;
     this.indexes = indexes;
@@ -168,13 +172,17 @@ final class IndexChoice {
     List<Integer> columns = access.index().columns();
     int first = 0;
     int matched = 0;
+    int turns = 0;
     int position = 0;
     for (; position < columns.size() && matched < keys.size(); position++) {
       if (isFixed(columns.get(position))) {
         continue;
       }
       SortKey key = keys.get(matched);
-      if (key.column() != columns.get(position) || !follows(key, keys.getFirst(), matched == 0)) {
+      turns += matched > 0 && key.descending() != keys.get(matched - 1).descending() ? 1 : 0;
+      if (key.column() != columns.get(position)
+          || turns > (mixesDirections ? 1 : 0)
+          || !follows(key, matched == 0)) {
         break;
       }
       first = matched++ == 0 ? position : first;
@@ -184,10 +192,9 @@ final class IndexChoice {
   }
 
   /** An index has NULL last. Only for its first varying column can a scan read NULL separately. */
-  private boolean follows(SortKey key, SortKey leading, boolean isLeading) {
+  private boolean follows(SortKey key, boolean isLeading) {
     ColumnDefinition column = table.columns().get(key.column());
     return KeyEncoder.preservesOrder(column.type())
-        && key.descending() == leading.descending()
         && (isLeading || !column.nullable() || key.nullsFirst() == key.descending());
   }
 

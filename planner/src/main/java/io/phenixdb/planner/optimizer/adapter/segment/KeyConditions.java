@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.plan.physical.KeyCondition.Comparison;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -44,7 +45,13 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
   private KeyCondition of(ScalarFunction function, List<Expression> arguments) {
     return switch (function) {
       case LogicOperator.AND -> and(arguments.stream().map(this::of).toList());
-      case LogicOperator.OR -> or(arguments.stream().map(this::of).toList());
+      case LogicOperator.OR ->
+          arguments.stream().allMatch(KeyConditions::isConstant)
+              ? TRUE
+              : or(
+                  arguments.stream()
+                      .map(part -> isConstant(part) ? new KeyCondition.When(part) : of(part))
+                      .toList());
       case LogicOperator.EQUAL -> compare(arguments, Comparison.EQUAL);
       case LogicOperator.LESS -> compare(arguments, Comparison.LESS);
       case LogicOperator.LESS_OR_EQUAL -> compare(arguments, Comparison.LESS_OR_EQUAL);
@@ -171,6 +178,16 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
     return Immutability.isSteadyInStatement(expression);
   }
 
+  /** Whether a filter has an OR with an operand that reads no row. */
+  static boolean isOptional(Expression filter) {
+    return Operands.of(filter).stream()
+        .anyMatch(part ->
+            isOptional(part)
+                || (filter instanceof Expression.Call call
+                    && call.function() == LogicOperator.OR
+                    && isConstant(part)));
+  }
+
   /** The positions that a condition mentions. */
   static BitSet positions(KeyCondition condition) {
     BitSet positions = new BitSet();
@@ -179,6 +196,7 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
       case KeyCondition.Or or -> or.parts().forEach(part -> positions.or(positions(part)));
       case KeyCondition.OfColumn one -> positions.set(one.position());
       case KeyCondition.HasTerms terms -> positions.set(0);
+      case KeyCondition.When _ -> {}
     }
     return positions;
   }
@@ -216,6 +234,7 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
       case KeyCondition.Or or -> or.parts().stream().allMatch(p -> holds(p, position, test));
       case KeyCondition.OfColumn one -> one.position() == position && test.test(one);
       case KeyCondition.HasTerms terms -> position == 0;
+      case KeyCondition.When _ -> true; // It is expected to be false.
     };
   }
 }

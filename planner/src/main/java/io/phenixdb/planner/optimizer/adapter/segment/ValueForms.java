@@ -33,7 +33,7 @@ public final class ValueForms {
   }
 
   /** Whether a cast keeps different values apart and in their order, and never fails. */
-  static boolean isWidening(DataType from, DataType to) {
+  public static boolean isWidening(DataType from, DataType to) {
     if (digits(from) > 0 && digits(to) > 0) {
       return to.scale() >= from.scale() && digits(to) - to.scale() >= digits(from) - from.scale();
     }

@@ -2,7 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.convention.Rewrites;
-import io.phenixdb.planner.optimizer.adapter.segment.SecurityBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
@@ -103,7 +103,7 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
               ? origin(rel, reference)
               : null;
       case Filter filter -> origin(filter.getInput(), field);
-      case SecurityBarrier barrier -> origin(barrier.getInput(), field);
+      case OptimizerBarrier barrier -> origin(barrier.getInput(), field);
       case Join join -> origin(join, RexInputRef.of(field, join.getRowType()));
       case Union union when union.getInputs().size() == 2 ->
           presentOf(origin(union.getInput(0), field), origin(union.getInput(1), field));

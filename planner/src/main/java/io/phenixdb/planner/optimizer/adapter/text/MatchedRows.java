@@ -17,7 +17,6 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,9 @@ record MatchedRows(AccessPath path, MatchCall match, @Nullable BigDecimal least)
       MatchCall.Demanded demanded = MatchCall.Demanded.of(condition, path, catalog);
       if (demanded != null) {
         return new MatchedRows(
-            demanded.recheck() ? path : without(path, condition, rel.getCluster()),
+            demanded.recheck()
+                ? path
+                : path.without(List.of(condition), rel.getCluster().getRexBuilder()),
             demanded.call(),
             demanded.least());
       }
@@ -58,21 +59,13 @@ record MatchedRows(AccessPath path, MatchCall match, @Nullable BigDecimal least)
     for (RexNode condition : path.conjuncts()) {
       MatchCall.Demanded demanded = MatchCall.Demanded.of(condition, path, catalog);
       if (demanded != null && demanded.call().equals(match)) {
-        return new MatchedRows(without(path, condition, rel.getCluster()), match, demanded.least());
+        return new MatchedRows(
+            path.without(List.of(condition), rel.getCluster().getRexBuilder()),
+            match,
+            demanded.least());
       }
     }
     return new MatchedRows(path, match, null);
-  }
-
-  private static AccessPath without(AccessPath path, RexNode condition, RelOptCluster cluster) {
-    List<RexNode> rest = new ArrayList<>(path.conjuncts());
-    rest.remove(condition);
-    return new AccessPath(
-        path.optTable(),
-        path.table(),
-        path.columns(),
-        rest.isEmpty() ? null : RexUtil.composeConjunction(cluster.getRexBuilder(), rest),
-        path.tiers());
   }
 
   /** The search below a projection, which reads the score instead of computing it. */

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.advisor;
+package io.phenixdb.planner.optimizer.cost;
 
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
@@ -35,6 +35,9 @@ public final class PlanCost {
 
   /** The share of rows that a full-text query is assumed to match. */
   private static final double MATCHED_TEXTS = 0.01;
+
+  /** The rows that a reader is taken to want when its limit is no constant. */
+  public static final double UNKNOWN_LIMIT = 10;
 
   private final TableStatistics statistics;
   private final ToDoubleFunction<PhysicalPlan> output;
@@ -108,7 +111,7 @@ public final class PlanCost {
           order.limit() instanceof Expression.Constant constant
                   && constant.value() instanceof Long count
               ? (double) count
-              : rows(scan);
+              : order.limit() == null ? rows(scan) : UNKNOWN_LIMIT;
       fetched = Math.min(fetched, fetched(scan, order.access()) * Math.min(1, limit / rows(scan)));
     }
     return Math.min(own(scan.scan()), fetched * FETCH_A_ROW);

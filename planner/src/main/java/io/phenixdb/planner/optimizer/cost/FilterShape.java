@@ -1,4 +1,4 @@
-package io.phenixdb.planner.advisor;
+package io.phenixdb.planner.optimizer.cost;
 
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param contained JSON and array columns that must contain something
  * @param languages columns that are searched with {@code @@}, with their languages
  */
-record FilterShape(
+public record FilterShape(
     Set<Integer> equal,
     Set<Integer> ranged,
     Set<Integer> patterns,
     Set<Integer> contained,
     Map<Integer, String> languages) {
 
-  static FilterShape of(PhysicalPlan.SegmentScan scan) {
+  public static FilterShape of(PhysicalPlan.SegmentScan scan) {
     FilterShape shape =
         new FilterShape(
             new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new HashMap<>());
@@ -101,7 +101,7 @@ record FilterShape(
   }
 
   /** The table column that an expression is, apart from casts and padding; else negative. */
-  static int column(Expression expression, List<Integer> columns) {
+  public static int column(Expression expression, List<Integer> columns) {
     return switch (expression) {
       case Expression.Column column -> columns.get(column.index());
       case Expression.Cast cast -> column(cast.operand(), columns);

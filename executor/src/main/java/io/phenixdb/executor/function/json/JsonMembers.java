@@ -1,0 +1,73 @@
+package io.phenixdb.executor.function.json;
+
+import io.phenixdb.executor.value.codec.JsonText;
+import io.phenixdb.planner.catalog.builtin.JsonFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells which top-level members of a document a function reads, and removes the others. */
+public final class JsonMembers {
+  /** A string, a variable, a member of the root that is no method call, or any other root. */
+  private static final Pattern PATH_TOKEN =
+      Pattern.compile(
+          "\"(?:[^\"\\\\]|\\\\.)*+\"|\\$\\w+|\\$\\.(?:\"(?<quoted>[^\"\\\\]*)\"|(?<plain>\\w++)(?=$|[ .\\[)=!<>?])(?! *\\())|(?<root>\\$)");
+
+  private static final Set<ScalarFunction> BY_NAME =
+      Set.of(JsonFunction.JSON_FIELD, JsonFunction.JSON_FIELD_TEXT, JsonFunction.JSON_HAS_KEY);
+  private static final Set<ScalarFunction> BY_PATH =
+      Set.of(
+          JsonFunction.JSON_PATH_MATCH,
+          JsonFunction.JSON_PATH_MATCHED,
+          JsonFunction.JSON_PATH_EXISTS);
+
+  private JsonMembers() {}
+
+  /** Whether a function's second argument names what it reads of its first. */
+  public static boolean selectsMembers(ScalarFunction function) {
+    return BY_NAME.contains(function)
+        || BY_PATH.contains(function)
+        || function == JsonFunction.JSON_CONTAINS;
+  }
+
+  /** Adds the members that such a function reads; false if it may read any. */
+  public static boolean addRead(ScalarFunction function, String argument, Set<String> names) {
+    if (BY_NAME.contains(function)) {
+      names.add(argument);
+    } else if (BY_PATH.contains(function)) {
+      for (Matcher token = PATH_TOKEN.matcher(argument); token.find(); ) {
+        if (token.group("root") != null) {
+          return false;
+        }
+        Stream.of(token.group("quoted"), token.group("plain"))
+            .filter(Objects::nonNull)
+            .forEach(names::add);
+      }
+    } else if (JsonItem.of(argument) instanceof JsonItem contained && contained.isObject()) {
+      JsonPath.members(contained.document(), contained.start(), (name, _) -> names.add(name));
+    }
+    return true;
+  }
+
+  /** An object with only some of its members. Any other document stays as it is. */
+  public static String only(String json, Set<String> names) {
+    JsonItem item = JsonItem.of(json);
+    if (!item.isObject()) {
+      return json;
+    }
+    StringBuilder out = new StringBuilder("{");
+    JsonPath.members(
+        item.document(),
+        item.start(),
+        (name, start) -> {
+          if (names.contains(name)) {
+            JsonText.quote(out.append(out.length() > 1 ? ", " : ""), name);
+            out.append(": ").append(json, start, item.document().skipValue(start));
+          }
+        });
+    return out.append('}').toString();
+  }
+}

@@ -1,0 +1,178 @@
+package io.phenixdb.planner.lowering;
+
+import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.rule.PerRowJoin;
+import io.phenixdb.planner.optimizer.rule.VolatileCalls;
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.storage.column.batch.Batch;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lowers joins, and passes the keys of a small side into the other side where that is cheaper.
+ * Confined to one query.
+ *
+ * <pre>
+ * Join(k = g)             ParameterizedJoin(w := small)
+ *   small           =&gt;      Join(k = g)
+ *   Aggregate(g)              w
+ *     Scan(t)                 Aggregate(g)
+ *                               lookups of w.k in t
+ * </pre>
+ */
+final class ParameterizedJoins {
+  /** The parameterized plan must be so many times cheaper, since its estimates are less certain. */
+  private static final double MIN_GAIN = 1.5;
+
+  /** Each rejected attempt lowers a subplan again. This bounds the planning time. */
+  private static final int MAX_REJECTIONS = 8;
+
+  /** So many rows are joined one by one, whatever the estimates say. */
+  private static final double FEW_RUNS = 200;
+
+  private final RelLowering lowering;
+  private final Set<RelNode> keySources = Collections.newSetFromMap(new IdentityHashMap<>());
+  private int rejections;
+  private int names;
+  private boolean inFallback;
+
+  ParameterizedJoins(RelLowering lowering) {
+    this.lowering = lowering;
+  }
+
+  /** Whether {@link KeyPushdown} has added a join. */
+  boolean isRestriction(Join join) {
+    return keySources.contains(join.getRight());
+  }
+
+  PhysicalPlan lower(Join join) {
+    JoinLowering ordinary = new JoinLowering(lowering, join);
+    if (inFallback || !lowering.context().rewrites() || isRestriction(join)) {
+      return ordinary.lower();
+    }
+    int first = leastRows(join.getRight()) < leastRows(join.getLeft()) ? 1 : 0;
+    for (int outer : new int[] {first, 1 - first}) {
+      if (AccessPath.of(join.getInput(1 - outer)) != null
+          && ordinary.byLookups() instanceof PhysicalPlan lookups) {
+        return lookups;
+      }
+      if (rejections < MAX_REJECTIONS
+          && canRestrict(join, outer)
+          && parameterized(join, outer) instanceof PhysicalPlan plan) {
+        return plan;
+      }
+    }
+    return ordinary.lower();
+  }
+
+  /** Runs a lateral join row by row for few rows, and decorrelated for many. */
+  PhysicalPlan lower(PerRowJoin join, LateralLowering laterals) {
+    RelNode left = join.getInput();
+    String name = "$outer" + ++names;
+    List<PlanColumn> columns = lowering.columns(left.getRowType());
+    PhysicalPlan outer = RelLowering.converted(lowering.lower(left), columns);
+    Correlate few =
+        join.asCorrelate(LoweredRel.workingTable(left, name, columns, Plans.rows(left)));
+    PhysicalPlan.Apply body = laterals.apply(lowering.lower(few.getLeft()), few, lowering::plan);
+
+    double many = Math.max(Plans.rows(left), Batch.TARGET_ROWS);
+    PhysicalPlan fallback =
+        RelLowering.converted(
+            lowering.plan(join.asCorrelate(LoweredRel.workingTable(left, name, columns, many))),
+            body.columns());
+    PlanCost costs = new PlanCost(lowering.context().statistics());
+    long maxRows =
+        isQuadratic(fallback)
+            ? Long.MAX_VALUE
+            : (long) Math.max(FEW_RUNS, costs.of(fallback) / costs.of(body.right()));
+    return new AdaptivePlan.ParameterizedJoin(
+        name, outer, body, fallback, maxRows, lowering.notes(join));
+  }
+
+  private static boolean isQuadratic(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.NestedLoopJoin
+        || plan.inputs().stream().anyMatch(ParameterizedJoins::isQuadratic);
+  }
+
+  /** The rows of the most selective table, from which a side's joins can start. */
+  private static double leastRows(RelNode rel) {
+    DoubleStream inputs = rel.getInputs().stream().mapToDouble(ParameterizedJoins::leastRows);
+    return (rel instanceof Union ? inputs.max() : inputs.min()).orElseGet(() -> Plans.rows(rel));
+  }
+
+  /** Whether the rows of the other side count only if they have a partner on this one. */
+  private static boolean canRestrict(Join join, int outer) {
+    return switch (join.getJoinType()) {
+      case INNER, SEMI -> true;
+      case LEFT, ANTI -> outer == 0;
+      case RIGHT -> outer == 1;
+      default -> false;
+    };
+  }
+
+  private @Nullable PhysicalPlan parameterized(Join join, int side) {
+    RelNode outer = join.getInput(side);
+    RelNode inner = join.getInput(1 - side);
+    double rows = Plans.rows(outer);
+    String name = "$outer" + (names + 1);
+    List<PlanColumn> columns = lowering.columns(outer.getRowType());
+    LoweredRel keys = LoweredRel.workingTable(outer, name, columns, rows);
+    RelNode restricted = new KeyPushdown(lowering, keys).restricted(inner, keys(join, side));
+    if (restricted == null
+        || VolatileCalls.areIn(inner)
+        || !RexUtil.isDeterministic(join.getCondition())) {
+      return null;
+    }
+    keySources.add(keys);
+    names++;
+    Join whole =
+        (Join) Plans.withInput(join, side, LoweredRel.workingTable(outer, name, columns, rows));
+    PhysicalPlan body =
+        new JoinLowering(lowering, (Join) Plans.withInput(whole, 1 - side, restricted)).lower();
+    inFallback = true;
+    PhysicalPlan fallback = lower(whole);
+    inFallback = false;
+    PlanCost costs = new PlanCost(lowering.context().statistics());
+    double gain = costs.of(fallback) / costs.of(body);
+    if (gain < MIN_GAIN) {
+      rejections++;
+      return null;
+    }
+    PhysicalPlan outerRows = RelLowering.converted(lowering.lower(outer), columns);
+    // An ordinary join need not read an outer table: it may look its rows up.
+    if (AccessPath.of(outer) != null && costs.of(outerRows) > costs.of(fallback)) {
+      rejections++;
+      return null;
+    }
+    long maxRows = (long) Math.max(Batch.TARGET_ROWS, rows * gain);
+    double estimate = Plans.rows(join);
+    return new AdaptivePlan.ParameterizedJoin(
+        name, outerRows, body, fallback, maxRows, new PlanNotes(estimate, estimate, List.of()));
+  }
+
+  private static List<KeyPushdown.Key> keys(Join join, int outer) {
+    JoinKeys keys = JoinKeys.of(join);
+    List<RexNode> wanted = outer == 0 ? keys.left() : keys.right();
+    List<RexNode> values = outer == 0 ? keys.right() : keys.left();
+    return IntStream.range(0, values.size())
+        .mapToObj(i -> new KeyPushdown.Key(values.get(i), wanted.get(i), keys.nullSafe().get(i)))
+        .toList();
+  }
+}

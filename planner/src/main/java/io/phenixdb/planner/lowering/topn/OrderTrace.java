@@ -1,0 +1,254 @@
+package io.phenixdb.planner.lowering.topn;
+
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.optimizer.adapter.search.Monotone;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.physical.WindowFunction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rex.RexFieldCollation;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexWindow;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.type.SqlTypeUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the leading keys of a sort down to the tables that decide them.
+ *
+ * <p>It passes an operator if this holds for every bound: given only the input rows whose keys are
+ * before the bound, the operator returns exactly its output rows whose keys are before the bound.
+ */
+final class OrderTrace {
+  private static final Set<WindowFunction> RANKINGS =
+      Set.of(WindowFunction.ROW_NUMBER, WindowFunction.RANK, WindowFunction.DENSE_RANK);
+
+  /**
+   * Where the trace has ended.
+   *
+   * @param route the input that it took at each operator
+   * @param keys leading sort keys over {@code rel}
+   * @param joined the highest operator above it with only joins, filters and projections in between
+   * @param joinedKey the first key over that operator
+   */
+  record Source(
+      List<Integer> route, RelNode rel, List<RexNode> keys, RelNode joined, RexNode joinedKey) {
+    private Source below(int input, List<RexNode> inputKeys) {
+      return new Source(
+          Lineage.plus(route, input), rel.getInput(input), inputKeys, joined, joinedKey);
+    }
+
+    private Source asTop() {
+      return new Source(route, rel, keys, rel, keys.getFirst());
+    }
+
+    /** The access path that it is or that it projects; else null. */
+    @Nullable RelNode table() {
+      return AccessPath.of(rel) != null
+          ? rel
+          : rel instanceof Project project
+                  && !project.containsOver()
+                  && AccessPath.of(project.getInput()) != null
+              ? project.getInput()
+              : null;
+    }
+
+    /** An expression over {@code rel}, over {@link #table}. */
+    RexNode onTable(RexNode value) {
+      return AccessPath.of(rel) != null ? value : RelOptUtil.pushPastProject(value, (Project) rel);
+    }
+  }
+
+  private final RelNode root;
+  private final SortKey first;
+  private final List<Source> sources = new ArrayList<>();
+  private boolean groups;
+  private boolean rejectsNulls;
+
+  OrderTrace(RelNode root, List<SortKey> order) {
+    this.root = root;
+    this.first = order.getFirst();
+    List<RexNode> keys = order.stream().map(SortKey::column).map(Plans.columns(root)::get).toList();
+    visit(new Source(List.of(), root, keys, root, keys.getFirst()));
+  }
+
+  List<Source> sources() {
+    return sources;
+  }
+
+  /** How many leading keys reach all sources. */
+  int keyCount() {
+    return sources.stream().mapToInt(source -> source.keys.size()).min().orElseThrow();
+  }
+
+  /** Whether it has passed an operator that looks at several rows together. */
+  boolean groups() {
+    return groups;
+  }
+
+  /** Whether it is valid only as long as no first key is NULL. */
+  boolean rejectsNulls() {
+    return rejectsNulls;
+  }
+
+  /** The traced plan with other operators in the place of the sources. */
+  RelNode replaced(List<RelNode> replacements) {
+    RelNode plan = root;
+    for (int i = 0; i < sources.size(); i++) {
+      plan = replaced(plan, sources.get(i).route, replacements.get(i));
+    }
+    return plan;
+  }
+
+  private static RelNode replaced(RelNode rel, List<Integer> route, RelNode replacement) {
+    return route.isEmpty()
+        ? replacement
+        : Plans.withInput(
+            rel,
+            route.getFirst(),
+            replaced(rel.getInput(route.getFirst()), route.subList(1, route.size()), replacement));
+  }
+
+  private void visit(Source at) {
+    if (at.table() != null) {
+      sources.add(at);
+    } else if (at.rel instanceof Union union && hasOneRowType(union)) {
+      groups |= !union.all;
+      for (int i = 0; i < union.getInputs().size(); i++) {
+        RelNode input = union.getInput(i);
+        visit(at.below(i, leading(at.keys, key -> Lineage.retyped(key, input))).asTop());
+      }
+    } else if (Lineage.of(at.rel, at.keys.getFirst()) instanceof Lineage from) {
+      visit(
+          at.below(
+              from.input(),
+              leading(
+                  at.keys,
+                  key ->
+                      Lineage.of(at.rel, key) instanceof Lineage own && own.input() == from.input()
+                          ? own.value()
+                          : null)));
+    } else {
+      visitGroups(at);
+    }
+  }
+
+  private void visitGroups(Source at) {
+    List<RexNode> keys =
+        switch (at.rel) {
+          case Aggregate aggregate
+              when aggregate.getGroupType() == Aggregate.Group.SIMPLE
+                  && aggregate.getGroupCount() > 0 ->
+              below(aggregate, at.keys);
+          case Project window -> below(window, RelOptUtil.pushPastProject(at.keys, window));
+          default -> List.of();
+        };
+    if (keys.isEmpty()) {
+      sources.add(at);
+    } else {
+      groups = true;
+      visit(at.below(0, keys).asTop());
+    }
+  }
+
+  private static boolean hasOneRowType(Union union) {
+    return union.getInputs().stream()
+        .allMatch(input ->
+            SqlTypeUtil.equalAsStructSansNullability(
+                union.getCluster().getTypeFactory(), input.getRowType(), union.getRowType(), null));
+  }
+
+  /** The keys before the first one that cannot be restated. */
+  private static List<RexNode> leading(
+      List<RexNode> keys, Function<RexNode, @Nullable RexNode> restated) {
+    List<RexNode> below = new ArrayList<>();
+    while (below.size() < keys.size()
+        && restated.apply(keys.get(below.size())) instanceof RexNode key) {
+      below.add(key);
+    }
+    return below;
+  }
+
+  /** Group keys pass. So does a minimum or maximum, which the first row of its group decides. */
+  private List<RexNode> below(Aggregate aggregate, List<RexNode> keys) {
+    List<RexNode> input = Plans.columns(aggregate.getInput());
+    int count = aggregate.getGroupCount();
+    if (Monotone.find(keys.getFirst(), RexInputRef.class::isInstance)
+            instanceof Monotone(RexInputRef column, boolean increasing)
+        && column.getIndex() >= count) {
+      AggregateCall extreme = aggregate.getAggCallList().get(column.getIndex() - count);
+      SqlKind kind = increasing == first.descending() ? SqlKind.MAX : SqlKind.MIN;
+      if (extreme.getAggregation().getKind() != kind
+          || !aggregate.getAggCallList().stream()
+              .allMatch(call -> needsFirstRowOnly(call, extreme))) {
+        return List.of();
+      }
+      rejectsNulls |= first.nullsFirst();
+      return List.of(
+          keys.getFirst()
+              .accept(Rewrites.substituted(_ -> input.get(extreme.getArgList().getFirst()))));
+    }
+    RexShuttle grouped =
+        Rewrites.substituted(field -> input.get(aggregate.getGroupSet().nth(field)));
+    return leading(
+        keys,
+        key ->
+            Monotone.find(
+                        key,
+                        part -> part instanceof RexInputRef column && column.getIndex() < count)
+                    == null
+                ? null
+                : key.accept(grouped));
+  }
+
+  private static boolean needsFirstRowOnly(AggregateCall call, AggregateCall extreme) {
+    return !call.hasFilter()
+        && call.getAggregation().getKind() == extreme.getAggregation().getKind()
+        && call.getArgList().equals(extreme.getArgList());
+  }
+
+  /** Partition keys pass. So does the order of a ranking, which only counts the rows before. */
+  private List<RexNode> below(Project project, List<RexNode> keys) {
+    List<RexNode> partitioned =
+        leading(keys, key -> Rewrites.isPartitionKey(project, key) ? key : null);
+    return partitioned.isEmpty()
+            && Rewrites.windows(project.getProjects()).stream()
+                .allMatch(over -> ranksBy(over, keys.getFirst()))
+        ? keys.subList(0, 1)
+        : partitioned;
+  }
+
+  private boolean ranksBy(RexOver over, RexNode key) {
+    RexWindow window = over.getWindow();
+    RexFieldCollation order =
+        window.orderKeys.stream()
+            .filter(each -> !window.partitionKeys.contains(each.left))
+            .findFirst()
+            .orElse(null);
+    if (order == null
+        || !RANKINGS.contains(WindowOperator.functionOf(over))
+        || !(Monotone.find(key, order.left::equals) instanceof Monotone function)) {
+      return false;
+    }
+    boolean nullsFirst = order.getNullDirection() == RelFieldCollation.NullDirection.FIRST;
+    rejectsNulls |= first.nullsFirst() && !nullsFirst;
+    boolean sameDirection = order.getDirection().isDescending() == first.descending();
+    return function.increasing() == sameDirection
+        && (first.nullsFirst() || !nullsFirst || !order.left.getType().isNullable());
+  }
+}

@@ -1,0 +1,156 @@
+package io.phenixdb.planner.lowering.topn;
+
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.lowering.RelLowering;
+import io.phenixdb.planner.optimizer.adapter.rpi.RankedVectors;
+import io.phenixdb.planner.optimizer.adapter.search.Rank;
+import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
+import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
+import io.phenixdb.planner.optimizer.adapter.text.RankedTexts;
+import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.NullOrder;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.storage.engine.read.ScanRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelFieldCollation.Direction;
+import org.apache.calcite.rel.RelFieldCollation.NullDirection;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the ordered rows of one source of a top-N.
+ *
+ * @param order the sort keys that the source must be ordered by
+ * @param planning gives the physical plan of a normalized one
+ */
+record SourcePlanner(
+    OrderTrace.Source source,
+    List<SortKey> order,
+    RelLowering lowering,
+    Function<RelNode, PhysicalPlan> planning) {
+
+  /** The rank in the first key, over the source's table, if the best rows come first. Else null. */
+  @Nullable Rank rank() {
+    return source.table() != null
+            && Rank.of(source.onTable(source.keys().getFirst())) instanceof Rank rank
+            && rank.ascending() != order.getFirst().descending()
+        ? rank
+        : null;
+  }
+
+  /** The search that has the order of the first key, or null. */
+  @Nullable RankedRows search() {
+    if (!(source.table() instanceof RelNode table) || !(rank() instanceof Rank rank)) {
+      return null;
+    }
+    return RankedVectors.of(table, rank, lowering) instanceof RankedRows vectors
+        ? vectors
+        : RankedTexts.of(table, rank, lowering.context().catalog());
+  }
+
+  /** Whether an ordered index has the order of the first key. */
+  boolean hasIndex() {
+    if (!(source.table() instanceof RelNode table)
+        || !(SegmentScans.gather(table) instanceof SegmentScan scan)) {
+      return false;
+    }
+    SortKey key = new SortKey(0, order.getFirst().descending(), order.getFirst().nullsFirst());
+    return scan.lowerInOrder(
+            lowering,
+            new WantedOrder(List.of(key), null, null, true),
+            List.of(source.onTable(source.keys().getFirst())))
+        != null;
+  }
+
+  /** The first rows up to the row goal: the source's columns, then the keys. */
+  PhysicalPlan rows() {
+    RelNode rel = source.rel();
+    List<RexNode> values = Plans.columns(rel);
+    List<String> names = new ArrayList<>(rel.getRowType().getFieldNames());
+    List<RelFieldCollation> collations = new ArrayList<>();
+    for (int i = 0; i < order.size(); i++) {
+      collations.add(
+          new RelFieldCollation(
+              values.size(),
+              order.get(i).descending() ? Direction.DESCENDING : Direction.ASCENDING,
+              order.get(i).nullsFirst() ? NullDirection.FIRST : NullDirection.LAST));
+      values.add(source.keys().get(i));
+      names.add("$order" + (i + 1));
+    }
+    if (source.table() instanceof RelNode table) {
+      values.replaceAll(source::onTable);
+      rel = table;
+    }
+    RexNode goal =
+        new RexDynamicParam(
+            rel.getCluster().getTypeFactory().createSqlType(SqlTypeName.BIGINT),
+            Expression.Parameter.ROW_GOAL);
+    return search() instanceof RankedRows search
+        ? lowering.lower(searched(search, values, names, goal))
+        : planning.apply(
+            LogicalSort.create(
+                Plans.project(rel, values, names), RelCollations.of(collations), null, goal));
+  }
+
+  /** The search gives the rank, so the vectors or texts are fetched only if they are selected. */
+  private RelNode searched(
+      RankedRows search, List<RexNode> values, List<String> names, RexNode goal) {
+    RexCall rank = Objects.requireNonNull(rank()).call();
+    int width = search.unbounded().columns().size();
+    List<RexNode> ranked =
+        Rewrites.calls(call -> call.equals(rank) ? new RexInputRef(width, call.getType()) : null)
+            .apply(values);
+    ImmutableBitSet read = RelOptUtil.InputFinder.bits(ranked, null);
+    RelNode rows =
+        search.first(
+            read.clear(width).asList(),
+            goal,
+            order.getFirst().nullsFirst() ? NullOrder.FIRST : NullOrder.LAST);
+    List<RexNode> columns = Plans.columns(rows);
+    return Plans.project(
+        rows, Rewrites.substituted(field -> columns.get(read.indexOf(field))).apply(ranked), names);
+  }
+
+  /** The ids of the rows that pass the joins above a search; null without either. */
+  @Nullable PhysicalPlan candidates() {
+    if (!(search() instanceof RankedRows search)
+        || !Plans.has(source.joined(), Join.class)
+        || Plans.has(source.joined(), Correlate.class)) {
+      return null;
+    }
+    RelNode rows =
+        Lineage.appended(
+            source.joined(),
+            source.joinedKey(),
+            (table, _) ->
+                new SegmentScan(
+                    table.getCluster(), search.unbounded().withColumn(ScanRequest.ROW_ID)));
+    return rows == null
+        ? null
+        : planning.apply(
+            QueryOptimizer.pruned(
+                Plans.project(
+                    rows, List.of(Plans.columns(rows).getLast()), List.of(HiddenColumns.ROW_ID))));
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Plans that compute only the first rows of a sorted query.
+ *
+ * <p>Internal: not part of the public API.
+ */
+@NullMarked
+package io.phenixdb.planner.lowering.topn;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,187 @@
+package io.phenixdb.planner.optimizer.rule;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.apache.calcite.plan.Convention;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.SingleRel;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
+
+/**
+ * A lateral join that is not decorrelated yet, because an index answers its right side for one row.
+ * Whether it runs row by row is decided when the number of left rows is known. Immutable.
+ */
+public final class PerRowJoin extends SingleRel {
+  private static final double MIN_TABLE_ROWS = 1_000;
+
+  private final Correlate original;
+
+  /** The input columns of the original's required columns. */
+  private final List<Integer> arguments;
+
+  private PerRowJoin(RelNode left, Correlate original, List<Integer> arguments) {
+    super(left.getCluster(), left.getCluster().traitSetOf(Convention.NONE), left);
+    this.original = original;
+    this.arguments = arguments;
+  }
+
+  /** A plan with such joins in the place of the lateral joins that gain from them. */
+  static RelNode extracted(RelNode plan, PlanLowering lowering) {
+    return Rewrites.bottomUp(
+        plan,
+        rel -> {
+          // A join over a lowered part is the fallback of such a join.
+          if (rel instanceof Correlate join
+              && !(join.getLeft() instanceof LoweredRel)
+              && mayStopEarly(join.getRight())
+              && largestTable(join.getRight()) >= MIN_TABLE_ROWS
+              && RelOptUtil.getVariablesUsed(join).isEmpty()
+              && !VolatileCalls.areIn(join.getRight())) {
+            PerRowJoin candidate =
+                new PerRowJoin(
+                    join.getLeft(),
+                    join,
+                    RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight())
+                        .asList());
+            PhysicalPlan right =
+                lowering.plan(
+                    candidate.right((column, type) -> new RexDynamicParam(type, -1 - column)));
+            if (!candidate.arguments.isEmpty()
+                && stopsEarly(right)
+                && isAllowed(right, lowering.context())) {
+              return candidate;
+            }
+          }
+          return rel;
+        });
+  }
+
+  private static boolean mayStopEarly(RelNode rel) {
+    return (rel instanceof Sort sort && sort.fetch != null)
+        || (rel instanceof Aggregate aggregate
+            && aggregate.getAggCallList().stream()
+                .anyMatch(call ->
+                    call.getAggregation().getKind() == SqlKind.MIN
+                        || call.getAggregation().getKind() == SqlKind.MAX))
+        || rel.getInputs().stream().anyMatch(PerRowJoin::mayStopEarly);
+  }
+
+  private static boolean stopsEarly(PhysicalPlan plan) {
+    return (plan instanceof PhysicalPlan.IndexScan scan
+            && scan.order() != null
+            && (!scan.alternatives().isEmpty() || scan.scan().filter() == null))
+        || (plan instanceof PhysicalPlan.FilteredSearch search && search.limit() != null)
+        || plan.inputs().stream().anyMatch(PerRowJoin::stopsEarly);
+  }
+
+  /** Whether a plan scans no large table, and is as exact as the session demands. */
+  private static boolean isAllowed(PhysicalPlan plan, PlanningContext context) {
+    return switch (plan) {
+          case PhysicalPlan.SegmentScan scan ->
+              context.statistics().rows(scan.table().id()) < MIN_TABLE_ROWS;
+          case PhysicalPlan.VectorSearch search -> search.index() != null && !context.exactSearch();
+          case PhysicalPlan.ForeignScan _,
+              PhysicalPlan.FileScan _,
+              PhysicalPlan.SystemScan _,
+              PhysicalPlan.GraphAlgorithm _ ->
+              false;
+          default -> plan.inputs().stream().allMatch(input -> isAllowed(input, context));
+        }
+        && SubqueryPlans.of(plan).isEmpty();
+  }
+
+  /** The rows of the largest table that a plan reads. */
+  private static double largestTable(RelNode rel) {
+    return AccessPath.of(rel) instanceof AccessPath path
+        ? path.optTable().getRowCount()
+        : rel.getInputs().stream().mapToDouble(PerRowJoin::largestTable).max().orElse(0);
+  }
+
+  /** The input columns that the right side reads. */
+  List<Integer> arguments() {
+    return arguments;
+  }
+
+  /** The join over an input with other positions of those columns. */
+  PerRowJoin over(RelNode left, List<Integer> positions) {
+    return new PerRowJoin(left, original, positions);
+  }
+
+  /** The same as an ordinary lateral join over an equivalent input. */
+  public Correlate asCorrelate(RelNode left) {
+    RexBuilder builder = getCluster().getRexBuilder();
+    CorrelationId id = getCluster().createCorrel();
+    RexNode row = builder.makeCorrel(left.getRowType(), id);
+    return LogicalCorrelate.create(
+        left,
+        right((column, _) -> builder.makeFieldAccess(row, column)),
+        List.of(),
+        id,
+        ImmutableBitSet.of(arguments),
+        original.getJoinType());
+  }
+
+  /** The right side with an expression for each input column that it reads. */
+  private RelNode right(BiFunction<Integer, RelDataType, RexNode> value) {
+    ImmutableBitSet required =
+        RelOptUtil.correlationColumns(original.getCorrelationId(), original.getRight());
+    return Rewrites.everywhere(
+        original.getRight(),
+        new RexShuttle() {
+          @Override
+          public RexNode visitFieldAccess(RexFieldAccess access) {
+            return access.getReferenceExpr() instanceof RexCorrelVariable row
+                    && row.id.equals(original.getCorrelationId())
+                ? value.apply(
+                    arguments.get(required.indexOf(access.getField().getIndex())), access.getType())
+                : access;
+          }
+        });
+  }
+
+  @Override
+  protected RelDataType deriveRowType() {
+    List<RelDataTypeField> all = original.getRowType().getFieldList();
+    return getCluster()
+        .getTypeFactory()
+        .builder()
+        .addAll(input.getRowType().getFieldList())
+        .addAll(all.subList(original.getLeft().getRowType().getFieldCount(), all.size()))
+        .uniquify()
+        .build();
+  }
+
+  @Override
+  public RelNode copy(RelTraitSet traits, List<RelNode> inputs) {
+    return over(inputs.getFirst(), arguments);
+  }
+
+  @Override
+  public RelWriter explainTerms(RelWriter writer) {
+    return super.explainTerms(writer).item("join", original.getId()).item("arguments", arguments);
+  }
+}

@@ -1,0 +1,183 @@
+package io.phenixdb.sqltests.index;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Queries that need few rows read few, and wrong estimates fall back. It counts rows, not time. */
+class RowGoalTest {
+  private static final String NEAREST = " ORDER BY e <-> '[3,4,5]' LIMIT 5";
+  private static final String JOINED = "SELECT c.id FROM chunk c JOIN doc d ON d.id = c.doc";
+  private static final int FEW_ROWS = 600;
+
+  private static Connection connection;
+
+  @BeforeAll
+  static void load() throws SQLException {
+    connection = DriverManager.getConnection("jdbc:phenix:mem:");
+    Sql.execute(
+        connection,
+        """
+        CREATE TABLE doc (id INT PRIMARY KEY, tenant INT, name VARCHAR);
+        INSERT INTO doc SELECT n, n % 500, 'd' || n FROM generate_series(0, 3999) AS g(n);
+        CREATE TABLE chunk (id INT PRIMARY KEY, doc INT, kind INT, meta JSONB, body VARCHAR, e VECTOR(3));
+        INSERT INTO chunk SELECT n, n / 4, n % 5, jsonb_build_object('user', n % 300, 'n', n), 'w' || n % 200 || repeat(' pad', n / 200),
+          CAST(ARRAY[n / 401.0, n * 7 % 41, n * 13 % 37] AS VECTOR(3)) FROM generate_series(0, 15999) AS g(n);
+        CREATE INDEX ON doc (tenant);
+        CREATE INDEX ON chunk (doc);
+        CREATE INDEX ON chunk (kind DESC, id);
+        CREATE FULLTEXT INDEX ON chunk (body);
+        CREATE VECTOR INDEX chunk_e ON chunk (e) DISTANCE EUCLIDEAN WITH TARGET ACCURACY 99;
+        CREATE ROLE ann;
+        GRANT SELECT ON doc, chunk TO ann;
+        ALTER TABLE chunk ENABLE ROW LEVEL SECURITY;
+        CREATE POLICY own ON chunk USING (doc IN (SELECT id FROM doc WHERE tenant % 2 = 1));
+        ANALYZE\
+        """);
+  }
+
+  @AfterEach
+  void resetSession() throws SQLException {
+    Sql.execute(connection, "RESET ROLE;\nRESET exact_search");
+  }
+
+  @AfterAll
+  static void close() throws SQLException {
+    connection.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT (SELECT sum((SELECT count(*) FROM chunk c WHERE c.doc = e.id)) FROM doc e WHERE e.tenant = d.tenant) FROM doc d WHERE id = 7",
+        "SELECT id, n FROM (SELECT id, doc, rank() OVER (PARTITION BY doc ORDER BY kind) AS n FROM chunk) w WHERE doc = 7 ORDER BY id",
+        "SELECT DISTINCT d.id, d.name FROM doc d JOIN chunk c ON c.doc = d.id ORDER BY d.id LIMIT 10",
+        "SELECT d.id, (SELECT max(kind) FROM chunk c WHERE c.doc = d.id) FROM doc d ORDER BY d.id DESC LIMIT 10",
+        "SELECT d.id, d.name, count(c.id) FROM doc d LEFT JOIN chunk c ON c.doc = d.id GROUP BY d.id ORDER BY d.id LIMIT 10",
+        "SELECT u.id FROM doc d JOIN (SELECT id, doc FROM chunk UNION ALL SELECT -id, tenant FROM doc) u ON u.doc = d.id WHERE d.tenant = 3 ORDER BY 1",
+        "SELECT c.id FROM doc d LEFT JOIN (doc e JOIN chunk c ON c.doc = e.id) ON e.tenant = d.tenant WHERE d.id = 7 ORDER BY 1",
+        "SELECT (SELECT id FROM chunk WHERE kind = d.id % 5 ORDER BY id DESC LIMIT 1), (SELECT min(id) FROM chunk WHERE id > d.id) FROM doc d WHERE tenant = 3 ORDER BY id",
+        "SELECT id FROM chunk ORDER BY kind DESC, id LIMIT 10",
+        JOINED + NEAREST,
+        JOINED + " WHERE d.tenant = 499" + NEAREST,
+        JOINED + " WHERE e <-> '[3,4,5]' < 1.5" + NEAREST,
+        JOINED
+            + " WHERE MATCH (body) AGAINST ('w7') ORDER BY MATCH (body) AGAINST ('w7') DESC LIMIT 5",
+        "WITH q AS (SELECT CAST('[3,4,5]' AS VECTOR(3)) AS v) "
+            + JOINED
+            + ", q ORDER BY e <-> v LIMIT 5",
+        "SELECT id FROM chunk WHERE meta->>'user' = '7'" + NEAREST,
+        "SELECT id FROM chunk ORDER BY 1 - (e <-> '[3,4,5]') DESC, id LIMIT 5",
+        "SELECT doc FROM chunk GROUP BY doc ORDER BY min(e <-> '[3,4,5]') LIMIT 5",
+        "SELECT d.name FROM doc d JOIN chunk c ON c.doc = d.id GROUP BY d.id ORDER BY max(1 - (e <-> '[3,4,5]')) DESC LIMIT 5",
+        "SELECT id FROM (SELECT DISTINCT ON (doc) id, e <-> '[3,4,5]' AS r FROM chunk ORDER BY doc, r) b ORDER BY r LIMIT 5",
+        "SELECT n.id FROM chunk q, LATERAL ("
+            + JOINED
+            + " ORDER BY c.e <-> q.e, c.id LIMIT 3) n WHERE q.id = 77 ORDER BY 1"
+      })
+  void readsFewRows(String sql) throws SQLException {
+    assertReadsFew(sql);
+  }
+
+  @Test
+  void anOptionalFilterUsesItsIndexWhenItHasAValue() throws SQLException {
+    String sql = "SELECT count(*) FROM chunk WHERE CAST(? AS INT) IS NULL OR doc = ?";
+    assertReadsFew(sql, 7, 7);
+    assertEquals(List.of("16000"), Sql.rows(connection, sql, null, null));
+  }
+
+  @Test
+  void aVectorMayBePassedAsSeveralParameters() throws SQLException {
+    String sql = "SELECT id FROM chunk WHERE e <-> ? < 1.5 ORDER BY e <-> ? LIMIT 50";
+    assertReadsFew(sql, "[3,4,5]", "[3,4,5]");
+    assertTrue(checked(sql, "[30,4,5]", "[3,4,5]").contains("fallback: "));
+  }
+
+  @Test
+  void aNewValueOfAJsonMemberNeedsNoScan() throws SQLException {
+    String sql = "SELECT id FROM chunk WHERE meta @> CAST(? AS JSONB)" + NEAREST;
+    checked(sql, "{\"user\": 1}");
+    String plan = Sql.analyzed(connection, sql, "{\"user\": 2}");
+    assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
+  }
+
+  @Test
+  void aPolicyWithASubqueryDoesNotCauseAScan() throws SQLException {
+    Sql.execute(connection, "SET ROLE ann");
+    assertReadsFew("SELECT id FROM chunk WHERE id = 5");
+    assertReadsFew("SELECT id FROM chunk" + NEAREST);
+    assertReadsFew(
+        "SELECT id FROM chunk WHERE MATCH (body) AGAINST ('w7') ORDER BY MATCH (body) AGAINST ('w7') DESC LIMIT 90");
+  }
+
+  @Test
+  void aRowThatAPolicyHidesRaisesNoError() throws SQLException {
+    Sql.execute(connection, "SET ROLE ann");
+    assertEquals(
+        List.of("4"),
+        Sql.rows(
+            connection,
+            "SELECT id FROM chunk WHERE 1 / (doc % 2) = 1 ORDER BY id, 1 / (doc % 2) LIMIT 1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT doc FROM chunk GROUP BY doc HAVING min(id) > 15900 ORDER BY doc LIMIT 5",
+        "SELECT sum(n) FROM doc d JOIN (SELECT doc AS k, id AS n FROM chunk UNION ALL SELECT tenant, id FROM doc) u ON k = d.id WHERE d.id * 0 = 0 AND tenant * 0 = 0 AND left(name, 1) = 'd'",
+        "SELECT sum((SELECT id FROM chunk WHERE kind = d.kind ORDER BY id DESC LIMIT 1)) FROM chunk d"
+      })
+  void tooManyRowsFallBack(String sql) throws SQLException {
+    String plan = checked(sql);
+    assertTrue(plan.contains("fallback: "), plan);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id FROM chunk ORDER BY (e <-> '[3,4,5]') + 0 LIMIT 5",
+        JOINED + " ORDER BY (e <-> '[3,4,5]') + 0 LIMIT 5",
+        "WITH m AS MATERIALIZED (SELECT * FROM chunk WHERE kind = 1) SELECT id FROM m" + NEAREST,
+        JOINED + " ORDER BY e <-> '[3,4,5]' FETCH EXACT FIRST 5 ROWS ONLY",
+        JOINED + " ORDER BY e <-> '[3,4,5]', c.id"
+      })
+  void staysExact(String sql) throws SQLException {
+    String plan = checked(sql);
+    assertFalse(plan.contains("accuracy 99"), plan);
+  }
+
+  @Test
+  void aSettingKeepsAllButPlainSearchesExact() throws SQLException {
+    assertTrue(checked(JOINED + NEAREST).contains("accuracy 99"));
+    Sql.execute(connection, "SET exact_search = on");
+    String plan = checked(JOINED + NEAREST);
+    assertTrue(plan.contains("because exact_search is on") && !plan.contains("VectorSearch"), plan);
+    assertTrue(checked("SELECT id FROM chunk" + NEAREST).contains("accuracy 99"));
+  }
+
+  private static void assertReadsFew(String sql, Object... parameters) throws SQLException {
+    String plan = checked(sql, parameters);
+    assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
+  }
+
+  /** The analyzed plan of a query, which must give the rows that it gives without rewrites. */
+  private static String checked(String sql, Object... parameters) throws SQLException {
+    Sql.execute(connection, "SET enable_rewrites = off");
+    List<String> expected = Sql.rows(connection, sql, parameters);
+    Sql.execute(connection, "SET enable_rewrites = on");
+    assertFalse(expected.isEmpty(), sql);
+    assertEquals(expected, Sql.rows(connection, sql, parameters), sql);
+    return Sql.analyzed(connection, sql, parameters);
+  }
+}
