@@ -7,6 +7,8 @@ import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.live.LiveCommand;
 import io.phenixdb.benchmarks.regress.RegressCommand;
+import io.phenixdb.benchmarks.retrieval.RetrievalCommand;
+import io.phenixdb.benchmarks.selective.SelectiveCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
 import io.phenixdb.benchmarks.time.TimeCommand;
@@ -37,6 +39,8 @@ public final class Main {
       case "forecast" -> new ForecastCommand();
       case "live" -> new LiveCommand();
       case "regress" -> new RegressCommand();
+      case "retrieval" -> new RetrievalCommand();
+      case "selective" -> new SelectiveCommand();
       case "series" -> new SeriesCommand();
       case "text" -> new TextCommand();
       case "time" -> new TimeCommand();

@@ -6,7 +6,7 @@ import java.util.Random;
  * Short texts whose words are as frequent as in a language: the most frequent word comes twice as
  * often as the second, and nearly half are articles, pronouns and their like. The same for a seed.
  */
-final class GeneratedTexts {
+public final class GeneratedTexts {
   private static final int VOCABULARY = 200_000;
   private static final double STOP_WORDS = 0.45;
 
@@ -30,18 +30,18 @@ final class GeneratedTexts {
    *
    * @param frequent whether the most frequent words stay in: the first is in half of the texts then
    */
-  GeneratedTexts(long seed, boolean frequent) {
+  public GeneratedTexts(long seed, boolean frequent) {
     firstRank = frequent ? 1 : FIRST_RANK;
     random = new Random(seed);
   }
 
   /** A text of 12 to 32 words. */
-  String next() {
+  public String next() {
     return words(12 + random.nextInt(21));
   }
 
   /** A question of 5 to 11 words. */
-  String question() {
+  public String question() {
     return words(5 + random.nextInt(7)) + "?";
   }
 
