@@ -1224,6 +1224,31 @@
     (
         LOOKAHEAD( <LPAREN> ) { s = span(); }]]></replacevalue>
     </change-template>
+    <change-template why="After a dot every word is a name, as in PostgreSQL.">
+      <replacetoken><![CDATA[    UNICODE_INPUT = true;]]></replacetoken>
+      <replacevalue><![CDATA[    UNICODE_INPUT = true;
+    COMMON_TOKEN_ACTION = true;]]></replacevalue>
+    </change-template>
+    <change-template why="After a dot every word is a name, as in PostgreSQL.">
+      <replacetoken><![CDATA[TOKEN_MGR_DECLS : {]]></replacetoken>
+      <replacevalue><![CDATA[TOKEN_MGR_DECLS : {
+    private boolean afterDot;
+
+    void CommonTokenAction(Token next) {
+      if (afterDot && next.kind != IDENTIFIER
+          && Identifiers.RESERVED_WORDS.contains(next.image.toUpperCase(Locale.ROOT))) {
+        next.kind = IDENTIFIER;
+      }
+      afterDot = next.kind == DOT;
+    }
+]]></replacevalue>
+    </change-template>
+    <change-template why="The first argument of POSITION may have operators.">
+      <replacetoken><![CDATA[e = AtomicRowExpression() { args.add(e); }
+        <IN>]]></replacetoken>
+      <replacevalue><![CDATA[e = ExpressionBeforeIn() { args.add(e); }
+        <IN>]]></replacevalue>
+    </change-template>
   </target>
 
   <target name="keep">

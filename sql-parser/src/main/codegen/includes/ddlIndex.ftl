@@ -47,7 +47,7 @@ void AddIndexColumn(List<SqlNode> list) :
 }
 {
     (
-        LOOKAHEAD({ getToken(2).kind == LPAREN })
+        LOOKAHEAD({ getToken(2).kind == LPAREN || getToken(2).kind == DOT })
         e = Expression(ExprContext.ACCEPT_SUB_QUERY) { s = Span.of(e); }
     |
         e = SimpleIdentifier() { s = Span.of(e); }

@@ -207,18 +207,37 @@ Statement CreateSchemaStatement(Span s) :
 {
     final SqlNodeList elements;
     final boolean ifNotExists;
-    final SqlIdentifier name;
+    SqlIdentifier name = null;
+    SqlIdentifier owner = null;
 }
 {
-    <SCHEMA> ifNotExists = IfNotExists() name = SimpleIdentifier()
+    <SCHEMA> ifNotExists = IfNotExists()
+    (
+        LOOKAHEAD(2) owner = SchemaOwner()
+    |
+        name = SimpleIdentifier() [ owner = SchemaOwner() ]
+    )
     elements = SchemaElements()
     {
         if (ifNotExists && !elements.isEmpty()) {
             throw ParseError.unsupported(elements.getParserPosition(),
                 "CREATE SCHEMA IF NOT EXISTS cannot have elements", "create them with statements of their own");
         }
-        return new CreateSchema(s.end(this), name, ifNotExists, elements);
+        return new CreateSchema(s.end(this), name, owner, ifNotExists, elements);
     }
+}
+
+SqlIdentifier SchemaOwner() :
+{
+    final SqlIdentifier role;
+}
+{
+    <AUTHORIZATION>
+    (
+        ( <CURRENT_USER> | <CURRENT_ROLE> ) { return new SqlIdentifier("current_user", getPos()); }
+    |
+        role = SimpleIdentifier() { return role; }
+    )
 }
 
 /** The tables, views, sequences and indexes of CREATE SCHEMA. */

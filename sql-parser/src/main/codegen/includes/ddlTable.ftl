@@ -642,6 +642,7 @@ SqlNode AlterTableAction() :
 
 SqlNode AddAction() :
 {
+    final SqlIdentifier required;
     final Span s;
     final boolean ifNotExists;
     final TableConstraint constraint;
@@ -665,6 +666,10 @@ SqlNode AddAction() :
     |
         LOOKAHEAD({ excludeColumnAhead() })
         column = ColumnDefinition() { return new AddColumn(s.end(this), column, false); }
+    |
+        LOOKAHEAD([ <CONSTRAINT> SimpleIdentifier() ] <NOT>)
+        [ <CONSTRAINT> SimpleIdentifier() ] <NOT> <NULL> required = SimpleIdentifier()
+        { return new SetColumnNotNull(s.end(this), required, true); }
     |
         constraint = NamedTableConstraint() { return new AddConstraint(s.end(this), constraint); }
     |

@@ -199,7 +199,7 @@ SqlNode UpdateStatement() :
     ( <COMMA> AddAssignment(assignments, ColumnTarget.tables(table, alias)) )*
     [ <FROM> from = FromClause()
     ]
-    [ where = Where() ]
+    [ where = ChangedRows() ]
     [ returning = ReturningClause() ]
     {
         final List<SqlNode> columns = new ArrayList<SqlNode>();
@@ -231,7 +231,7 @@ SqlNode DeleteStatement() :
     [
         <USING> using = FromClause()
     ]
-    [ where = Where() ]
+    [ where = ChangedRows() ]
     [ returning = ReturningClause() ]
     { return new DeleteStatement(s.end(this), new DeleteStatement.DeleteTarget(table, alias, using, portion), where,
         returning); }
@@ -271,25 +271,24 @@ SqlNode MergeWhen(List<String> tables) :
 }
 {
     <WHEN> { s = span(); }
-    [ <NOT> { match = MergeAction.Match.NOT_MATCHED; } ]
-    <MATCHED>
-    [
-        <BY>
-        { throw ParseError.unsupported(getPos(), "MATCHED BY SOURCE and BY TARGET are not supported",
-            "WHEN NOT MATCHED is for rows of the source without a match"); }
-    ]
+    (
+        <MATCHED>
+    |
+        <NOT> <MATCHED> { match = MergeAction.Match.NOT_MATCHED; }
+        [ <BY> ( <TARGET> | <SOURCE> { match = MergeAction.Match.NOT_MATCHED_BY_SOURCE; } ) ]
+    )
     [ <AND> condition = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
     <THEN>
     (
-        LOOKAHEAD({ match == MergeAction.Match.MATCHED })
-        action = MatchedAction(s, condition, tables)
+        LOOKAHEAD({ match != MergeAction.Match.NOT_MATCHED })
+        action = MatchedAction(s, match, condition, tables)
     |
         action = NotMatchedAction(s, condition)
     )
     { return action; }
 }
 
-SqlNode MatchedAction(Span s, SqlNode condition, List<String> tables) :
+SqlNode MatchedAction(Span s, MergeAction.Match match, SqlNode condition, List<String> tables) :
 {
     MergeAction.Kind kind;
     final List<SqlNode> assignments = new ArrayList<SqlNode>();
@@ -305,7 +304,7 @@ SqlNode MatchedAction(Span s, SqlNode condition, List<String> tables) :
         <DO> <NOTHING> { kind = MergeAction.Kind.NOTHING; }
     )
     {
-        return new MergeAction(s.end(this), MergeAction.Match.MATCHED, condition, kind,
+        return new MergeAction(s.end(this), match, condition, kind,
             assignments.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(assignments, SqlParserPos.sum(assignments)),
             null, SqlNodeList.EMPTY);
     }
@@ -335,4 +334,18 @@ SqlNode NotMatchedAction(Span s, SqlNode condition) :
         return new MergeAction(s.end(this), MergeAction.Match.NOT_MATCHED, condition, kind, SqlNodeList.EMPTY,
             columns, values).with(overriding);
     }
+}
+
+SqlNode ChangedRows() :
+{
+    final SqlNode condition;
+}
+{
+    <WHERE> {
+        if (getToken(1).kind == CURRENT && getToken(2).kind == OF) {
+            throw ParseError.unsupported(getPos(), "WHERE CURRENT OF is not supported",
+                "fetch the key or the ctid of the row, and compare that");
+        }
+    }
+    condition = Expression(ExprContext.ACCEPT_SUB_QUERY) { return condition; }
 }

@@ -21,7 +21,7 @@ FunctionOperator FunctionOperatorSymbol() :
 |   <CONTAINS_OPERATOR> { return FunctionOperator.CONTAINS; }
 |   <CONTAINED_OPERATOR> { return FunctionOperator.CONTAINED; }
 |   <OVERLAP_OPERATOR> { return FunctionOperator.OVERLAP; }
-|   <TYPE_OPERATOR> { return FunctionOperator.ofType(token.image); }
+|   ( <TYPE_OPERATOR> | <AT_SIGN> ) { return FunctionOperator.ofType(token.image); }
 |   <VERTICAL_BAR> { return FunctionOperator.BIT_OR; }
 |   <HASH_OPERATOR> { return FunctionOperator.BIT_XOR; }
 |   LOOKAHEAD(2) <GT> <GT> { return FunctionOperator.SHIFT_RIGHT; }
@@ -339,4 +339,31 @@ SqlNode RowsFrom() :
     ( <COMMA> function = TableRef() { functions.add(function); } )*
     <RPAREN>
     { return RowsFrom.of(s.end(this), functions); }
+}
+
+/** An expression that ends before IN. */
+SqlNode ExpressionBeforeIn() :
+{
+    final List<Object> list = new ArrayList<Object>();
+    final Span s = span();
+    SqlOperator op;
+    SqlNode subscript;
+}
+{
+    AddExpression2b(list, ExprContext.ACCEPT_SUB_QUERY)
+    (
+        ColonCast(list, ExprContext.ACCEPT_SUB_QUERY, s)
+    |
+        FunctionOperation(list, ExprContext.ACCEPT_SUB_QUERY, s)
+    |
+        <LBRACKET> subscript = Subscript() <RBRACKET> {
+            op = subscription(list, subscript);
+            list.add(new SqlParserUtil.ToTreeListItem(op, getPos()));
+            list.add(subscript);
+        }
+    |
+        <CONCAT> { list.add(new SqlParserUtil.ToTreeListItem(FunctionOperator.JOINED, getPos())); }
+        AddExpression2b(list, ExprContext.ACCEPT_SUB_QUERY)
+    )*
+    { return Chains.toTree(list); }
 }

@@ -85,9 +85,7 @@ Statement OperationStatement() :
         SimpleIdentifier() table = CompoundIdentifier()
         { return new AnalyzeCompression(s.end(this), table); }
     |
-        [ <VERBOSE> ]
-        [ table = CompoundIdentifier() ]
-        { return new AnalyzeTable(s.end(this), table); }
+        [ MaintenanceOptions() | <VERBOSE> ] { return AnalyzedTables(s); }
     )
 |
     <BACKUP> { s = span(); }

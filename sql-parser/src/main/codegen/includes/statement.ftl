@@ -429,19 +429,57 @@ SqlNode ReindexStatement() :
     { return new Reindex(s.end(this), object, name); }
 }
 
-/** VACUUM [FULL] [VERBOSE] [ANALYZE] [table]: old row versions go by themselves, so that ANALYZE is left of it. */
+/** Old row versions are removed in the background, so VACUUM does what ANALYZE does. */
 SqlNode VacuumStatement() :
 {
     final Span s;
-    SqlIdentifier table = null;
 }
 {
     SimpleIdentifier() { s = span(); }
-    [ <FULL> ]
-    [ LOOKAHEAD(1) <VERBOSE> ]
-    [ LOOKAHEAD(1) <ANALYZE> ]
-    [ table = CompoundIdentifier() ]
-    { return new AnalyzeTable(s.end(this), table); }
+    (
+        MaintenanceOptions()
+    |
+        [ <FULL> ]
+        [ LOOKAHEAD({ wordAhead("FREEZE") }) SimpleIdentifier() ]
+        [ LOOKAHEAD(1) <VERBOSE> ]
+        [ LOOKAHEAD(1) <ANALYZE> ]
+    )
+    { return AnalyzedTables(s); }
+}
+
+void MaintenanceOptions() :
+{
+}
+{
+    <LPAREN> MaintenanceOption() ( <COMMA> MaintenanceOption() )* <RPAREN>
+}
+
+void MaintenanceOption() :
+{
+    final SqlIdentifier name;
+}
+{
+    ( <FULL> | name = SimpleIdentifier() { AnalyzeTable.requireOption(name); } )
+    [ OptionValue() ]
+}
+
+Statement AnalyzedTables(Span s) :
+{
+    final List<SqlNode> tables = new ArrayList<SqlNode>();
+}
+{
+    [ AddAnalyzedTable(tables) ( <COMMA> AddAnalyzedTable(tables) )* ]
+    { return new AnalyzeTable(s.end(this), new SqlNodeList(tables, s.pos())); }
+}
+
+/** All columns are analyzed, whichever are listed. */
+void AddAnalyzedTable(List<SqlNode> tables) :
+{
+    final SqlIdentifier table;
+}
+{
+    [ <ONLY> ] table = CompoundIdentifier() [ ParenthesizedSimpleIdentifierList() ]
+    { tables.add(table); }
 }
 
 /** PREPARE name [(type, ...)] AS statement; $1 and so on are names to the lexer. */

@@ -309,7 +309,7 @@ public final class CalcitePlanner implements StatementPlanner {
             context,
             () -> binder.parse(sql),
             statement -> plan(statement, context, variables.tables()));
-    return new EmbeddedPlan(planned, binder.bindings());
+    return new EmbeddedPlan(planned, binder.bindings(), variables.tables());
   }
 
   @Override

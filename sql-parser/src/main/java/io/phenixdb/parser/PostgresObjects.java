@@ -94,6 +94,7 @@ final class PostgresObjects {
           "btree_gist",
           "citext",
           "hstore",
+          "ltree",
           "pg_stat_statements",
           "pg_trgm",
           "unaccent");
@@ -194,6 +195,8 @@ final class PostgresObjects {
         && name.equals("jdbc")
         && (cursor.atEnd() || cursor.sees(";") || cursor.sees("OWNER", "TO"))) {
       return noEffect(title, name + " is built in");
+    } else if (kind.equals("STATISTICS")) {
+      return noEffect(title, "the planner uses no extended statistics");
     } else if (verb.equals("DROP") && conditional) {
       return noEffect(title, "there is no " + kind.toLowerCase(Locale.ROOT) + " " + name);
     }

@@ -199,7 +199,10 @@ final class MaintenanceCommands {
 
   /** Has columns sampled anew; row counts are kept by storage at every commit. */
   Outcome analyze(Command.Analyze analyze) {
-    statistics.renew(analyze.table());
+    if (analyze.tables().isEmpty()) {
+      statistics.renew(null);
+    }
+    analyze.tables().forEach(statistics::renew);
     return Outcome.DONE;
   }
 }

@@ -1,12 +1,17 @@
 package io.phenixdb.executor.compiler;
 
 import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.array.ArrayOrderFunction;
 import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
+import io.phenixdb.executor.function.contrib.LtreeFunction;
 import io.phenixdb.executor.function.contrib.PaillierFunction;
 import io.phenixdb.executor.function.network.NetworkFunction;
+import io.phenixdb.executor.function.range.MultirangeFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
 import io.phenixdb.executor.function.row.RowImageFunction;
+import io.phenixdb.executor.function.standard.AdministrationFunction;
+import io.phenixdb.executor.function.standard.BitsFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
 import io.phenixdb.executor.function.vector.OpenVectorFunction;
@@ -30,7 +35,12 @@ public final class BuiltInLibrary implements FunctionLibrary {
             ContribFunction.values(),
             PaillierFunction.values(),
             PostgresFunction.values(),
-            RowImageFunction.values())
+            RowImageFunction.values(),
+            MultirangeFunction.values(),
+            LtreeFunction.values(),
+            ArrayOrderFunction.values(),
+            BitsFunction.values(),
+            AdministrationFunction.values())
         .<LibraryFunction>flatMap(Arrays::stream)
         .toList();
   }

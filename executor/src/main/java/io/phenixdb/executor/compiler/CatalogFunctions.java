@@ -3,6 +3,7 @@ package io.phenixdb.executor.compiler;
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -22,7 +23,8 @@ final class CatalogFunctions {
       @Nullable Object[] values = new Object[args.count()];
       return (row, out) -> {
         for (int i = 0; i < values.length; i++) {
-          values[i] = value(args, i, row);
+          values[i] =
+              function == CatalogFunction.ACL_ENTRIES ? args.strings(i, row) : value(args, i, row);
         }
         append(out, calls.call(function, values));
       };
@@ -49,6 +51,7 @@ final class CatalogFunctions {
     switch (value) {
       case null -> out.appendNull();
       case String text -> out.appendString(text);
+      case byte[] bytes -> BoxedValues.append(out, bytes);
       case Long number -> out.appendLong(number);
       case Boolean flag -> out.appendLong(flag ? 1 : 0);
       case List<?> elements -> {

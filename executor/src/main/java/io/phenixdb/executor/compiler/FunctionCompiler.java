@@ -175,7 +175,10 @@ final class FunctionCompiler {
           @Nullable Object[] values = new @Nullable Object[args.count()];
           Arrays.setAll(values, i -> BoxedValues.get(args.column(i), args.position(i, row)));
           BoxedValues.append(
-              out, ((ExecutionContext) args.context()).routines().call(function, values, type));
+              out,
+              ((ExecutionContext) args.context())
+                  .routines()
+                  .call(function, values, args::type, type));
         };
   }
 

@@ -154,7 +154,7 @@ final class SessionFunctions {
 
   /** A trigger may announce a change that the token allows. */
   private static void requireMayNotify(EvaluationContext context) {
-    if (context.sessions().isNarrowed() && !context.inTrigger()) {
+    if (context.sessions().isNarrowed() && context.triggerDepth() == 0) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a narrowed token cannot send notifications");

@@ -101,7 +101,7 @@ final class SessionOptions {
 
   private String get(SettingDefinition setting) {
     return switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> schemas.pathText();
+      case SettingDefinition.SEARCH_PATH -> schemas.pathText(clientDialect);
       case SettingDefinition.SESSION_AUTHORIZATION -> role.user();
       case SettingDefinition.AUTOCOMMIT -> onOff(transactions.autoCommit());
       case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(transactions.isolation());

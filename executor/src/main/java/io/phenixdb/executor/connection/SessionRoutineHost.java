@@ -8,11 +8,13 @@ import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -185,5 +187,16 @@ final class SessionRoutineHost implements RoutineHost {
   @Override
   public void defer(TriggerCall call) {
     session.resources().deferredTriggers().add(call);
+  }
+
+  @Override
+  public Cursors cursors() {
+    return session.transaction().cursors();
+  }
+
+  @Override
+  public void openCursor(
+      String name, List<PlannedStatement.ResultColumn> columns, BatchCursor rows) {
+    cursors().addComputed(name, columns, rows, session.transaction().effects());
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -36,9 +37,13 @@ final class SessionSchemas {
     return current;
   }
 
-  /** The text of the setting search_path. */
-  String pathText() {
-    return path.text();
+  /** The text of the setting search_path. The default path names its schema as the client does. */
+  String pathText(Dialect client) {
+    boolean isPublic =
+        client.isPostgres()
+            && path.text().equals(Catalog.DEFAULT_SCHEMA)
+            && !catalog.get().hasSchema(PlanningContext.POSTGRES_DEFAULT_SCHEMA);
+    return isPublic ? PlanningContext.POSTGRES_DEFAULT_SCHEMA : path.text();
   }
 
   /** The schemas of the search path that exist. */

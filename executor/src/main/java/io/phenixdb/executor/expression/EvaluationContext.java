@@ -90,9 +90,9 @@ public interface EvaluationContext {
   /** What the statement may do to sessions. */
   SessionControl sessions();
 
-  /** Whether a trigger runs the statement. */
-  default boolean inTrigger() {
-    return false;
+  /** How many triggers are running around the statement. */
+  default int triggerDepth() {
+    return 0;
   }
 
   /** Exports the snapshot of the statement, and returns its identifier. */

@@ -221,8 +221,8 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public boolean inTrigger() {
-    return routines.inTrigger();
+  public int triggerDepth() {
+    return routines.triggerDepth();
   }
 
   /** Lets no other thread help: a plan that calls an interpreted function uses the session. */

@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,10 @@ public interface Routines {
       new Routines() {
         @Override
         public @Nullable Object call(
-            InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
+            InterpretedFunction function,
+            @Nullable Object[] arguments,
+            IntFunction<DataType> types,
+            DataType type) {
           throw new DatabaseException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "function " + function.name() + " cannot run in background work");
@@ -34,13 +38,17 @@ public interface Routines {
    * @param arguments in the layouts of their types
    * @return a value in the layout of {@code type}
    */
-  @Nullable Object call(InterpretedFunction function, @Nullable Object[] arguments, DataType type);
+  @Nullable Object call(
+      InterpretedFunction function,
+      @Nullable Object[] arguments,
+      IntFunction<DataType> types,
+      DataType type);
 
   /** The triggers for one modification; the caller closes them. */
   Triggers triggers();
 
-  /** Whether the function of a trigger is running. */
-  default boolean inTrigger() {
-    return false;
+  /** How many triggers are running inside each other. */
+  default int triggerDepth() {
+    return 0;
   }
 }

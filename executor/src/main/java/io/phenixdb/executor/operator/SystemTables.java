@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.executor.expression.CatalogCalls;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.error.DatabaseException;
@@ -35,4 +36,7 @@ public interface SystemTables {
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED, "there is no event journal behind these system tables");
   }
+
+  /** Counts written rows for the statistics views. */
+  default void countWrites(long tableId, TriggerDefinition.Event event, int rows) {}
 }

@@ -145,7 +145,7 @@ public record SettingDefinition(
   }
 
   private static Stream<SettingDefinition> definitions() {
-    return Stream.concat(ownSettings(), acceptedSettings());
+    return Stream.concat(ownSettings(), Stream.concat(acceptedSettings(), IgnoredSettings.all()));
   }
 
   private static Stream<SettingDefinition> ownSettings() {
@@ -326,20 +326,6 @@ public record SettingDefinition(
             "on",
             "Whether policies filter rows; off makes a statement that they would filter fail.",
             bool(ROW_SECURITY)),
-        free("check_function_bodies", "on", "Accepted; has no effect."),
-        free("xmloption", "content", "Accepted; has no effect."),
-        free("default_table_access_method", "heap", "Accepted; has no effect."),
-        free("default_tablespace", "", "Accepted; has no effect."),
-        free("default_with_oids", "off", "Accepted; has no effect."),
-        free("escape_string_warning", "on", "Accepted; has no effect."),
-        free("synchronize_seqscans", "on", "Accepted; has no effect."),
-        free("transaction_timeout", "0", "Accepted; has no effect."),
-        free("constraint_exclusion", "partition", "Accepted; has no effect."),
-        free("jit", "off", "Accepted; has no effect."),
-        free("maintenance_work_mem", "64MB", "Accepted; has no effect."),
-        free("plan_cache_mode", "auto", "Accepted; has no effect."),
-        free("enable_seqscan", "on", "Accepted; has no effect."),
-        free("enable_indexscan", "on", "Accepted; has no effect."),
         accepted(
             "max_identifier_length",
             "63",
@@ -348,6 +334,9 @@ public record SettingDefinition(
         accepted("lc_collate", "C", "Texts are ordered by their code points.", "c"),
         accepted(
             "lc_ctype", "C.UTF-8", "Letters of all scripts have upper and lower case.", "c.utf-8"),
+        accepted("lc_monetary", "C", "Always C.", "c", "posix"),
+        accepted("lc_numeric", "C", "Always C.", "c", "posix"),
+        accepted("lc_time", "C", "Always C.", "c", "posix"),
         free("lc_messages", "C", "Messages are always in English."),
         accepted("password_encryption", "scram-sha-256", "Always scram-sha-256.", "scram-sha-256"));
   }

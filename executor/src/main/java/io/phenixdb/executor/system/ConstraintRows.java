@@ -29,13 +29,17 @@ final class ConstraintRows {
     for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (KeyDefinition key : constraints(reading, table)) {
         String kind = key.equals(primaryKey(reading, table)) ? "PRIMARY KEY" : "UNIQUE";
-        addConstraint(reading, sink, table, key.name(), kind);
+        addConstraint(reading, sink, table, key.name(), kind)
+            .set(
+                "nulls_distinct",
+                !kind.equals("UNIQUE") ? null : key.nullsNotDistinct() ? "NO" : "YES")
+            .add();
       }
       for (ForeignKeyDefinition key : table.foreignKeys()) {
-        addConstraint(reading, sink, table, key.name(), "FOREIGN KEY");
+        addConstraint(reading, sink, table, key.name(), "FOREIGN KEY").add();
       }
       for (CheckDefinition check : table.checks()) {
-        addConstraint(reading, sink, table, check.name(), "CHECK");
+        addConstraint(reading, sink, table, check.name(), "CHECK").add();
       }
     }
   }
@@ -65,7 +69,7 @@ final class ConstraintRows {
             .orElse(null);
   }
 
-  private static void addConstraint(
+  private static RowSink.Row addConstraint(
       Reading reading, RowSink sink, TableDefinition table, String name, String kind) {
     IndexDefinition index = reading.catalog().index(new QualifiedName(table.name().schema(), name));
     IndexConstraint own = index == null ? null : index.constraint();
@@ -78,7 +82,7 @@ final class ConstraintRows {
     boolean deferred =
         own != null ? own.deferred() : foreign.stream().anyMatch(ForeignKeyDefinition::deferred);
     String schema = reading.schema(table.name().schema());
-    sink.add(
+    return sink.row(
         reading.database(),
         schema,
         name,

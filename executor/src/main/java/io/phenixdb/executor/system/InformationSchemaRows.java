@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.postgres.ColumnDefaults;
+import io.phenixdb.planner.ViewTraits;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -35,28 +37,32 @@ final class InformationSchemaRows {
     schemas.add(SystemTableDefinitions.PG_CATALOG);
     schemas.add(SystemTableDefinitions.SYS);
     for (String schema : schemas) {
-      sink.add(reading.database(), reading.schema(schema), "phenix", "UTF8");
+      sink.row(reading.database(), reading.schema(schema), "phenix", "UTF8").add();
     }
   }
 
   void tables(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
-      sink.add(
-          reading.database(),
-          reading.schema(table.name().schema()),
-          table.name().name(),
-          table.isForeign() ? "FOREIGN" : kind(table, "BASE TABLE"),
-          table.query() == null ? "YES" : "NO",
-          table.comment());
+      sink.row(
+              reading.database(),
+              reading.schema(table.name().schema()),
+              table.name().name(),
+              table.isForeign() ? "FOREIGN" : kind(table, "BASE TABLE"),
+              table.query() == null ? "YES" : "NO",
+              table.comment())
+          .set("is_typed", table.lineage() != null && table.lineage().typeId() != 0 ? "YES" : "NO")
+          .add();
     }
     for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
-      sink.add(
-          reading.database(),
-          reading.schema(view.name().schema()),
-          view.name().name(),
-          "VIEW",
-          "NO",
-          null);
+      sink.row(
+              reading.database(),
+              reading.schema(view.name().schema()),
+              view.name().name(),
+              "VIEW",
+              updatable(view, reading),
+              null)
+          .set("is_typed", "NO")
+          .add();
     }
     for (SystemTable table : reading.systemTables()) {
       // Schema tools for PostgreSQL take whatever is no view, outside of its schemas, for their
@@ -65,7 +71,9 @@ final class InformationSchemaRows {
           !reading.execution().dialect().isPostgres()
               ? "SYSTEM TABLE"
               : table.base() ? "BASE TABLE" : "VIEW";
-      sink.add(reading.database(), table.schema(), table.name(), type, "NO", null);
+      sink.row(reading.database(), table.schema(), table.name(), type, "NO", null)
+          .set("is_typed", "NO")
+          .add();
     }
   }
 
@@ -89,16 +97,22 @@ final class InformationSchemaRows {
           continue;
         }
         Described described =
-            new Described(reading.schema(table.name().schema()), table.name().name(), position++);
+            new Described(
+                reading.schema(table.name().schema()), table.name().name(), position++, true);
         String time = SystemVersioning.words(table, column);
         addColumn(reading, sink, described, time == null ? column : column.generatedAs(time));
       }
     }
     for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
       int position = 1;
+      boolean updatable = ViewTraits.isUpdatable(view, reading.catalog());
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
         Described described =
-            new Described(reading.schema(view.name().schema()), view.name().name(), position++);
+            new Described(
+                reading.schema(view.name().schema()),
+                view.name().name(),
+                position++,
+                updatable && !column.column().isEmpty());
         addColumn(
             reading,
             sink,
@@ -112,13 +126,13 @@ final class InformationSchemaRows {
     for (SystemTable table : reading.systemTables()) {
       int position = 1;
       for (SystemTable.Column column : table.visibleColumns()) {
-        Described described = new Described(table.schema(), table.name(), position++);
+        Described described = new Described(table.schema(), table.name(), position++, false);
         addColumn(reading, sink, described, plain(column.name(), column.type(), true));
       }
     }
   }
 
-  private record Described(String schema, String table, int position) {}
+  private record Described(String schema, String table, int position, boolean updatable) {}
 
   private static ColumnDefinition plain(String name, DataType type, boolean nullable) {
     return new ColumnDefinition(0, name, type, nullable, null, IdentityKind.NONE, 0, null);
@@ -131,7 +145,7 @@ final class InformationSchemaRows {
         reading.execution().postgresOutput() == null
             ? column.identity() != IdentityKind.NONE
             : column.identity().isDeclared();
-    boolean base = column.id() != 0;
+
     TypeDefinition domain =
         reading.catalog().type(column.domainId()) instanceof TypeDefinition own
                 && own.dimensionsAbove(type) == 0
@@ -139,59 +153,63 @@ final class InformationSchemaRows {
             : null;
     TypeWords words = TypeWords.of(type, reading).declaredAs(column.declaredType());
     SequenceDefinition sequence = identity ? reading.catalog().sequence(column.sequenceId()) : null;
-    sink.add(
-        reading.database(),
-        described.schema(),
-        described.table(),
-        column.name(),
-        described.position(),
-        reading.execution().postgresOutput() == null
-            ? column.defaultSql()
-            : ColumnDefaults.text(column, reading.catalog()),
-        column.nullable() ? "YES" : "NO",
-        words.name(),
-        words.length(),
-        words.precision(),
-        words.radix(),
-        words.scale(),
-        words.datetimePrecision(),
-        type.kind() == TypeKind.VECTOR ? type.precision() : null,
-        identity ? "YES" : "NO",
-        identity ? column.identity().words() : null,
-        column.isGenerated() ? "ALWAYS" : "NEVER",
-        column.generationSql(),
-        base ? "YES" : "NO",
-        column.comment(),
-        domain == null ? null : reading.schema(domain.name().schema()),
-        domain == null ? null : domain.name().name(),
-        words.udtSchema(),
-        words.udtName(),
-        domain == null ? null : reading.database(),
-        words.udtName() == null ? null : reading.database(),
-        octets(words.length()),
-        sequence == null ? null : Long.toString(sequence.start()),
-        sequence == null ? null : Long.toString(sequence.increment()),
-        sequence == null ? null : Long.toString(sequence.maxValue()),
-        sequence == null ? null : Long.toString(sequence.minValue()),
-        sequence != null && sequence.cycle() ? "YES" : "NO",
-        "NO",
-        column.collation() == null ? null : reading.schema(column.collation().name().schema()),
-        column.collation() == null ? null : column.collation().name().name());
+    sink.row(
+            reading.database(),
+            described.schema(),
+            described.table(),
+            column.name(),
+            described.position(),
+            reading.execution().postgresOutput() == null
+                ? column.defaultSql()
+                : ColumnDefaults.text(column, reading.catalog()),
+            column.nullable() ? "YES" : "NO",
+            words.name(),
+            words.length(),
+            words.precision(),
+            words.radix(),
+            words.scale(),
+            words.datetimePrecision(),
+            type.kind() == TypeKind.VECTOR ? type.precision() : null,
+            identity ? "YES" : "NO",
+            identity ? column.identity().words() : null,
+            column.isGenerated() ? "ALWAYS" : "NEVER",
+            column.generationSql(),
+            described.updatable() ? "YES" : "NO",
+            column.comment(),
+            domain == null ? null : reading.schema(domain.name().schema()),
+            domain == null ? null : domain.name().name(),
+            words.udtSchema(),
+            words.udtName(),
+            domain == null ? null : reading.database(),
+            words.udtName() == null ? null : reading.database(),
+            octets(words.length()),
+            sequence == null ? null : Long.toString(sequence.start()),
+            sequence == null ? null : Long.toString(sequence.increment()),
+            sequence == null ? null : Long.toString(sequence.maxValue()),
+            sequence == null ? null : Long.toString(sequence.minValue()),
+            sequence != null && sequence.cycle() ? "YES" : "NO",
+            "NO",
+            column.collation() == null ? null : reading.schema(column.collation().name().schema()),
+            column.collation() == null ? null : column.collation().name().name())
+        .set("dtd_identifier", Integer.toString(described.position()))
+        .set("collation_catalog", column.collation() == null ? null : reading.database())
+        .add();
   }
 
   static void domains(Reading reading, RowSink sink) {
     for (TypeDefinition domain : reading.catalog().types().values()) {
       if (domain.isDomain()) {
-        TypeWords words = TypeWords.of(domain.type(), reading);
-        sink.add(
-            reading.database(),
-            reading.schema(domain.name().schema()),
-            domain.name().name(),
-            words.name(),
-            words.length(),
-            words.precision(),
-            words.scale(),
-            domain.defaultSql());
+        TypeWords.of(domain.type(), reading)
+            .describe(
+                sink.row(
+                    reading.database(),
+                    reading.schema(domain.name().schema()),
+                    domain.name().name()),
+                "udt",
+                reading)
+            .set("domain_default", domain.defaultSql())
+            .set("dtd_identifier", "1")
+            .add();
       }
     }
   }
@@ -208,9 +226,22 @@ final class InformationSchemaRows {
           reading.schema(view.name().schema()),
           view.name().name(),
           PartitionViews.current(view, reading.catalog()).sql(),
-          "NONE",
-          "NO");
+          view.check() == null ? "NONE" : view.check().name(),
+          updatable(view, reading),
+          updatable(view, reading),
+          triggered(view, TriggerDefinition.Event.UPDATE, reading),
+          triggered(view, TriggerDefinition.Event.DELETE, reading),
+          triggered(view, TriggerDefinition.Event.INSERT, reading));
     }
+  }
+
+  private static String updatable(ViewDefinition view, Reading reading) {
+    return ViewTraits.isUpdatable(view, reading.catalog()) ? "YES" : "NO";
+  }
+
+  private static String triggered(
+      ViewDefinition view, TriggerDefinition.Event event, Reading reading) {
+    return ViewTraits.hasInsteadOf(view, event, reading.catalog()) ? "YES" : "NO";
   }
 
   void sequences(Reading reading, RowSink sink) {
@@ -232,7 +263,10 @@ final class InformationSchemaRows {
           sequence.maxValue(),
           sequence.increment(),
           sequence.cycle() ? "YES" : "NO",
-          owner == null ? null : owner.name().toString());
+          owner == null ? null : owner.name().toString(),
+          64,
+          2,
+          0);
     }
   }
 

@@ -25,20 +25,70 @@ final class RoutineRows {
   static void routines(Reading reading, RowSink sink) {
     for (FunctionDefinition function : reading.catalog().functions()) {
       String schema = reading.schema(function.name().schema());
-      String result = function.isOfTriggers() ? "trigger" : function.result();
-      sink.add(
-          reading.database(),
-          schema,
-          function.name().name() + "_" + function.id(),
-          reading.database(),
-          schema,
-          function.name().name(),
-          function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
-          result == null ? "record" : result,
-          function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
-          function.body(),
-          function.language().name(),
-          function.strict() ? "YES" : "NO");
+      String result =
+          function.isOfTriggers()
+              ? "trigger"
+              : Objects.requireNonNullElse(function.result(), "record");
+      TypeWords type = TypeWords.ofSignature(result, reading);
+      sink.row(
+              reading.database(),
+              schema,
+              specificName(function),
+              reading.database(),
+              schema,
+              function.name().name(),
+              function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
+              reading.execution().dialect().isPostgres() ? type.name() : result,
+              function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
+              function.body(),
+              function.language().name(),
+              function.strict() ? "YES" : "NO")
+          .set("type_udt_catalog", reading.database())
+          .set("type_udt_schema", type.udtSchema())
+          .set("type_udt_name", type.udtName())
+          .set("dtd_identifier", "0")
+          .set("parameter_style", "GENERAL")
+          .set(
+              "is_deterministic",
+              function.traits().volatility() == FunctionDefinition.Volatility.IMMUTABLE
+                  ? "YES"
+                  : "NO")
+          .set("sql_data_access", "MODIFIES")
+          .set("schema_level_routine", "YES")
+          .set("security_type", function.traits().definer() ? "DEFINER" : "INVOKER")
+          .add();
+    }
+  }
+
+  static String specificName(FunctionDefinition function) {
+    return function.name().name() + "_" + function.id();
+  }
+
+  static void parameters(Reading reading, RowSink sink) {
+    for (FunctionDefinition function : reading.catalog().functions()) {
+      int position = 0;
+      for (FunctionDefinition.Parameter parameter :
+          Stream.concat(function.parameters().stream(), function.columns().stream()).toList()) {
+        String mode =
+            ++position > function.parameters().size()
+                ? "OUT"
+                : parameter.isOutput() ? String.valueOf(parameter.mode()) : "IN";
+        RowSink.Row row =
+            sink.row(
+                reading.database(),
+                reading.schema(function.name().schema()),
+                specificName(function),
+                position,
+                mode,
+                "NO",
+                "NO",
+                parameter.name().isEmpty() ? null : parameter.name());
+        TypeWords.ofSignature(parameter.type(), reading)
+            .describe(row, "udt", reading)
+            .set("dtd_identifier", Integer.toString(position))
+            .set("parameter_default", parameter.defaultSql())
+            .add();
+      }
     }
   }
 
@@ -55,19 +105,22 @@ final class RoutineRows {
       int order = 1;
       for (TriggerDefinition trigger : reading.catalog().triggersOf(relation.getValue())) {
         for (TriggerDefinition.Event event : trigger.events()) {
-          sink.add(
-              reading.database(),
-              reading.schema(name.schema()),
-              trigger.name(),
-              event.name(),
-              reading.database(),
-              reading.schema(name.schema()),
-              name.name(),
-              order,
-              trigger.condition(),
-              "EXECUTE FUNCTION " + function(reading, trigger.functionId()) + "()",
-              trigger.eachRow() ? "ROW" : "STATEMENT",
-              reading.catalog().timingOf(trigger));
+          sink.row(
+                  reading.database(),
+                  reading.schema(name.schema()),
+                  trigger.name(),
+                  event.name(),
+                  reading.database(),
+                  reading.schema(name.schema()),
+                  name.name(),
+                  order,
+                  trigger.condition(),
+                  "EXECUTE FUNCTION " + function(reading, trigger.functionId()) + "()",
+                  trigger.eachRow() ? "ROW" : "STATEMENT",
+                  reading.catalog().timingOf(trigger))
+              .set("action_reference_old_table", trigger.traits().oldTable())
+              .set("action_reference_new_table", trigger.traits().newTable())
+              .add();
         }
         order++;
       }

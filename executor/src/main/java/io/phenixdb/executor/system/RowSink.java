@@ -5,6 +5,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,29 @@ final class RowSink {
       append(builders.get(i), values[i]);
     }
     rows++;
+  }
+
+  /** Begins a row with its first values. Columns that are not set are NULL. */
+  Row row(@Nullable Object... first) {
+    return new Row(Arrays.copyOf(first, builders.size()));
+  }
+
+  /** A row of a wide table. */
+  final class Row {
+    private final @Nullable Object[] values;
+
+    private Row(@Nullable Object[] values) {
+      this.values = values;
+    }
+
+    Row set(String column, @Nullable Object value) {
+      values[table.columnOrdinal(column)] = value;
+      return this;
+    }
+
+    void add() {
+      RowSink.this.add(values);
+    }
   }
 
   private static void append(ColumnBuilder builder, @Nullable Object value) {

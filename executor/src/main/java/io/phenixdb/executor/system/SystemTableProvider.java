@@ -14,10 +14,12 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.directory.ViewColumns;
+import io.phenixdb.executor.system.postgres.DatabaseCounters;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class SystemTableProvider implements SystemTables {
   private final StorageEngine engine;
   private final PostgresCatalog postgres;
+  private final DatabaseCounters counters;
   private final Map<QualifiedName, SystemRows> producers = new HashMap<>();
 
   /** Producers over an engine, its sessions and its meters. */
@@ -53,7 +56,8 @@ public final class SystemTableProvider implements SystemTables {
       ViewColumns columnsOfViews) {
     KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
-    this.postgres = new PostgresCatalog(engine, sessions, statements, viewColumns::of);
+    this.counters = new DatabaseCounters(engine, meters, statements.resetMillis());
+    this.postgres = new PostgresCatalog(engine, sessions, statements, counters, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));
@@ -85,6 +89,24 @@ public final class SystemTableProvider implements SystemTables {
     standard("constraint_column_usage", ConstraintRows::columnUsage);
     standard("constraint_table_usage", ConstraintRows::tableUsage);
     standard("routines", RoutineRows::routines);
+    standard("parameters", RoutineRows::parameters);
+    standard("triggered_update_columns", UsageRows::triggeredColumns);
+    standard("attributes", DataTypeRows::attributes);
+    standard("element_types", DataTypeRows::elementTypes);
+    standard("user_defined_types", DataTypeRows::userTypes);
+    standard("collations", DataTypeRows::collations);
+    standard("character_sets", DataTypeRows::characterSets);
+    standard("column_domain_usage", UsageRows::columnDomains);
+    standard("view_table_usage", UsageRows::viewTables);
+    standard("view_column_usage", UsageRows::viewColumns);
+    standard("view_routine_usage", UsageRows::viewRoutines);
+    standard("column_privileges", GrantRows::columns);
+    standard("role_column_grants", GrantRows::columns);
+    standard("routine_privileges", GrantRows::routines);
+    standard("role_routine_grants", GrantRows::routines);
+    standard("usage_privileges", GrantRows::sequences);
+    standard("role_usage_grants", GrantRows::sequences);
+    standard("information_schema_catalog_name", (reading, sink) -> sink.add(reading.database()));
     standard("triggers", RoutineRows::triggers);
     standard("table_privileges", RoutineRows::tablePrivileges);
     standard("role_table_grants", RoutineRows::tablePrivileges);
@@ -177,6 +199,11 @@ public final class SystemTableProvider implements SystemTables {
   @Override
   public EventJournal journal() {
     return engine.journal();
+  }
+
+  @Override
+  public void countWrites(long tableId, TriggerDefinition.Event event, int rows) {
+    counters.add(tableId, event, rows);
   }
 
   @Override

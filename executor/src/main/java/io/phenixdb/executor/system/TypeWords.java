@@ -1,8 +1,11 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
@@ -53,6 +56,54 @@ record TypeWords(
         datetimePrecision,
         udtSchema,
         (array ? "_" : "") + declared);
+  }
+
+  /** Sets the columns that describe a type; {@code udt} begins the names of the last three. */
+  RowSink.Row describe(RowSink.Row row, String udt, Reading reading) {
+    return row.set("data_type", name)
+        .set("character_maximum_length", length)
+        .set("numeric_precision", precision)
+        .set("numeric_precision_radix", radix)
+        .set("numeric_scale", scale)
+        .set("datetime_precision", datetimePrecision)
+        .set(udt + "_catalog", udtName == null ? null : reading.database())
+        .set(udt + "_schema", udtSchema)
+        .set(udt + "_name", udtName);
+  }
+
+  /** A type in the signature of a routine, which has no length or precision. */
+  static TypeWords ofSignature(String text, Reading reading) {
+    long oid =
+        reading
+                    .execution()
+                    .catalogCalls()
+                    .call(CatalogFunction.OBJECT_OID, new Object[] {"regtype", text, true})
+                instanceof Long found
+            ? found
+            : 0;
+    PostgresType element = PostgresType.elementOf(oid);
+    if (element != null) {
+      return named("ARRAY", SystemTableDefinitions.PG_CATALOG, "_" + element.typeName());
+    }
+    if (PostgresType.of(oid) instanceof PostgresType known) {
+      return named(known.sqlName(), SystemTableDefinitions.PG_CATALOG, known.typeName());
+    }
+    if (ObjectIds.relationOf(oid) != 0) {
+      oid = ObjectIds.relationOf(oid);
+    }
+    boolean array = ObjectIds.elementOf(oid) != 0;
+    return SchemaMember.of(
+                reading.catalog(), (array ? ObjectIds.elementOf(oid) : oid) - ObjectIds.FIRST_OWN)
+            instanceof SchemaMember own
+        ? named(
+            array ? "ARRAY" : "USER-DEFINED",
+            reading.schema(own.name().schema()),
+            (array ? "_" : "") + own.name().name())
+        : named(text, SystemTableDefinitions.PG_CATALOG, text);
+  }
+
+  private static TypeWords named(String name, String udtSchema, String udtName) {
+    return new TypeWords(name, null, null, null, null, null, udtSchema, udtName);
   }
 
   private static TypeWords standard(DataType type) {
@@ -133,7 +184,7 @@ record TypeWords(
     return own == null ? SystemTableDefinitions.PG_CATALOG : reading.schema(own.name().schema());
   }
 
-  private static DataType element(DataType array) {
+  static DataType element(DataType array) {
     DataType component = array.component();
     return component == null ? array : element(component);
   }

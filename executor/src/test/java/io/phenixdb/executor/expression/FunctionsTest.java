@@ -332,7 +332,7 @@ class FunctionsTest {
     texts("10", JsonFunction.JSON_VALUE, json, text("$.a.b ? (@ > 1)"));
     assertFails(
         SqlState.FEATURE_NOT_SUPPORTED,
-        call(JsonFunction.JSON_VALUE, TEXT, json, text("$.a.decimal()")));
+        call(JsonFunction.JSON_VALUE, TEXT, json, text("$.a.median()")));
   }
 
   @Test

@@ -13,47 +13,70 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables and indexes that a plan touches.
  *
  * @param read ids of the tables that it reads
+ * @param scanned ids of those that it reads without an index
  * @param written id of the table that it modifies, or {@link #NO_TABLE}
  * @param indexes the indexes that it may use
  * @param callsRoutines whether it calls interpreted functions, which may touch anything
  */
 public record Footprint(
-    Set<Long> read, long written, Set<UsedIndex> indexes, boolean callsRoutines) {
+    Set<Long> read,
+    Set<Long> scanned,
+    long written,
+    Set<UsedIndex> indexes,
+    boolean callsRoutines) {
   /** The written table of a query. */
   public static final long NO_TABLE = -1;
 
-  private record UsedIndex(long tableId, String description) {}
+  /** An index or a key of a table. */
+  public record UsedIndex(long tableId, String description) {
+    /** The one with a name. */
+    public static UsedIndex named(long tableId, String name) {
+      return new UsedIndex(tableId, described(name));
+    }
+  }
 
   /** The footprint of a plan. */
   public static Footprint of(PhysicalPlan root) {
     Set<Long> read = new HashSet<>();
+    Set<Long> scanned = new HashSet<>();
     Set<UsedIndex> indexes = new HashSet<>();
     long written = NO_TABLE;
     for (PhysicalPlan plan : operators(root)) {
       TableDefinition table = TableReads.table(plan);
       if (table != null) {
         read.add(table.id());
+        if (plan instanceof PhysicalPlan.SegmentScan) {
+          scanned.add(table.id());
+        }
         indexes(plan).forEach(index -> indexes.add(new UsedIndex(table.id(), index)));
       }
       if (plan instanceof ModifyPlan.OfTable change && !(plan instanceof ModifyPlan.Lock)) {
         written = change.table().id();
       }
     }
-    return new Footprint(read, written, indexes, Effects.callsRoutine(root, function -> true));
+    return new Footprint(
+        read, scanned, written, indexes, Effects.callsRoutine(root, function -> true));
   }
 
   /** What this plan or another one of the same statement touches. */
   public Footprint and(Footprint other) {
-    if (read.containsAll(other.read) && indexes.containsAll(other.indexes)) {
+    if (read.containsAll(other.read)
+        && scanned.containsAll(other.scanned)
+        && indexes.containsAll(other.indexes)) {
       return this;
     }
     return new Footprint(
-        union(read, other.read), written, union(indexes, other.indexes), callsRoutines);
+        union(read, other.read),
+        union(scanned, other.scanned),
+        written,
+        union(indexes, other.indexes),
+        callsRoutines);
   }
 
   private static <T> Set<T> union(Set<T> first, Set<T> second) {
@@ -69,7 +92,7 @@ public record Footprint(
 
   /** Whether the plan may use an index of a table. */
   public boolean uses(long tableId, String indexName) {
-    return indexes.contains(new UsedIndex(tableId, described(indexName)));
+    return indexes.contains(UsedIndex.named(tableId, indexName));
   }
 
   /** All operators of a plan and of its subqueries, each before its inputs. */
@@ -90,9 +113,8 @@ public record Footprint(
                   Stream.ofNullable(scan.order()).map(IndexOrder::access))
               .map(access -> access.index().description());
       case PhysicalPlan.KeyLookup lookup ->
-          Stream.ofNullable(lookup.index()).map(LookupIndex::description);
-      case PhysicalPlan.KeyLookupJoin join ->
-          Stream.ofNullable(join.index()).map(LookupIndex::description);
+          indexOrKey(lookup.index(), lookup.table(), lookup.key());
+      case PhysicalPlan.KeyLookupJoin join -> indexOrKey(join.index(), join.table(), join.key());
       case PhysicalPlan.VectorSearch search ->
           Stream.concat(
               Stream.ofNullable(search.index()).map(index -> described(index.name().name())),
@@ -113,5 +135,10 @@ public record Footprint(
   /** As {@link LookupIndex#description} has it. */
   private static String described(String indexName) {
     return "index " + indexName;
+  }
+
+  private static Stream<String> indexOrKey(
+      @Nullable LookupIndex index, TableDefinition table, int key) {
+    return Stream.of(index == null ? described(table.keys().get(key).name()) : index.description());
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.syntax;
 
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -7,26 +8,32 @@ import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.SqlWriter;
 
 /**
- * In a syntax tree that the planner builds: an expression in which an unqualified name means a
- * column of one item of FROM only if no other item has it. Immutable.
+ * In a syntax tree that the planner builds: an expression in which an unqualified name prefers some
+ * items of FROM to the others. Immutable.
  */
 public final class Preferring extends SqlSpecialOperator {
 
-  private final String alias;
+  private final Predicate<String> preferred;
 
-  private Preferring(String alias) {
+  private Preferring(Predicate<String> preferred) {
     super("PREFERRING", SqlKind.OTHER);
-    this.alias = alias;
+    this.preferred = preferred;
   }
 
   /** The node that prefers the columns of all items but the one with an alias. */
   public static SqlNode othersTo(String alias, SqlNode value) {
-    return new Preferring(alias).createCall(value.getParserPosition(), value);
+    return new Preferring(other -> !other.equals(alias))
+        .createCall(value.getParserPosition(), value);
   }
 
-  /** The alias of the item whose columns come last. */
-  public String alias() {
-    return alias;
+  /** The node that prefers the columns of the item with an alias. */
+  public static SqlNode item(String alias, SqlNode value) {
+    return new Preferring(alias::equals).createCall(value.getParserPosition(), value);
+  }
+
+  /** Tells the aliases of the items whose columns come first. */
+  public Predicate<String> preferred() {
+    return preferred;
   }
 
   @Override

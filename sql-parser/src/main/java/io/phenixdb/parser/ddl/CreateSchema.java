@@ -4,7 +4,9 @@ import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -13,19 +15,25 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code CREATE SCHEMA [IF NOT EXISTS] name [CREATE ...]...}. */
+/** {@code CREATE SCHEMA [IF NOT EXISTS] [name] [AUTHORIZATION role] [CREATE ...]...}. */
 public final class CreateSchema extends Statement {
 
-  private final SqlIdentifier name;
+  private final @Nullable SqlIdentifier name;
+  private final @Nullable SqlIdentifier owner;
   private final boolean ifNotExists;
   private final SqlNodeList elements;
 
   /** Creates the node. */
   public CreateSchema(
-      SqlParserPos position, SqlIdentifier name, boolean ifNotExists, SqlNodeList elements) {
+      SqlParserPos position,
+      @Nullable SqlIdentifier name,
+      @Nullable SqlIdentifier owner,
+      boolean ifNotExists,
+      SqlNodeList elements) {
     super(position);
     this.elements = elements;
     this.name = name;
+    this.owner = owner;
     this.ifNotExists = ifNotExists;
   }
 
@@ -34,9 +42,26 @@ public final class CreateSchema extends Statement {
     return elements;
   }
 
-  /** Returns the simple name. */
+  /** Returns the simple name, which is the owner's unless one is written. */
   public SqlIdentifier name() {
-    return name;
+    return name != null ? name : Objects.requireNonNull(owner);
+  }
+
+  /** Returns the role of AUTHORIZATION, or null. */
+  public @Nullable SqlIdentifier owner() {
+    return owner;
+  }
+
+  /** Returns the statement with the user's name, if the schema is named after CURRENT_USER. */
+  public CreateSchema forUser(String user) {
+    return name == null && name().getSimple().equals("current_user")
+        ? new CreateSchema(
+            getParserPosition(),
+            new SqlIdentifier(user, name().getParserPosition()),
+            owner,
+            ifNotExists,
+            elements)
+        : this;
   }
 
   /** Returns whether an existing schema is no error. */
@@ -56,12 +81,13 @@ public final class CreateSchema extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return List.of(name, elements);
+    return Arrays.asList(name, owner, elements);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateSchema(position, children.name(0), ifNotExists, children.list(1));
+    return new CreateSchema(
+        position, children.findName(0), children.findName(1), ifNotExists, children.list(2));
   }
 
   @Override
@@ -73,7 +99,8 @@ public final class CreateSchema extends Statement {
   protected void write(SqlWriter writer) {
     writer.keyword(title());
     Texts.wordsIf(ifNotExists, writer, "IF NOT EXISTS");
-    Texts.write(writer, name);
+    Texts.clause(writer, "", name);
+    Texts.clause(writer, "AUTHORIZATION", owner);
     elements.forEach(element -> Texts.write(writer, element));
   }
 }

@@ -19,7 +19,9 @@ public final class MergeAction extends SyntaxNode {
     /** Rows of the source that match a row of the target. */
     MATCHED("WHEN MATCHED"),
     /** Rows of the source without a match. */
-    NOT_MATCHED("WHEN NOT MATCHED");
+    NOT_MATCHED("WHEN NOT MATCHED"),
+    /** Rows of the target without a match. */
+    NOT_MATCHED_BY_SOURCE("WHEN NOT MATCHED BY SOURCE");
 
     private final String words;
 

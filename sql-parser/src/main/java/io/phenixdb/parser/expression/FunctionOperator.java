@@ -109,6 +109,7 @@ public final class FunctionOperator extends SqlBinaryOperator {
           Map.entry("*<=", "record_image_le"),
           Map.entry("*>", "record_image_gt"),
           Map.entry("*>=", "record_image_ge"),
+          Map.entry("@", "ltxtq_exec"),
           Map.entry("<<=", "network_subeq"),
           Map.entry(">>=", "network_supeq"),
           Map.entry("-|-", "range_adjacent"),

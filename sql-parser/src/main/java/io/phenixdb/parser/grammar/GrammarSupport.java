@@ -15,6 +15,7 @@ import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
@@ -316,5 +317,26 @@ abstract class GrammarSupport extends Lookahead {
               "a sequence cannot have the type " + name,
               "use SMALLINT, INTEGER or BIGINT");
     };
+  }
+
+  /** The second argument of NORMALIZE may be a keyword. */
+  @Override
+  protected SqlCall createCall(
+      SqlIdentifier name,
+      SqlParserPos position,
+      SqlFunctionCategory category,
+      SqlLiteral quantifier,
+      SqlNode[] operands) {
+    if (operands.length == 2
+        && name.names.equals(List.of("normalize"))
+        && operands[1] instanceof SqlIdentifier form
+        && form.isSimple()
+        && !form.isComponentQuoted(0)
+        && form.getSimple().matches("nfk?[cd]")) {
+      operands[1] =
+          SqlLiteral.createCharString(
+              form.getSimple().toUpperCase(Locale.ROOT), form.getParserPosition());
+    }
+    return super.createCall(name, position, category, quantifier, operands);
   }
 }

@@ -95,7 +95,18 @@ final class TypedTexts implements GeneratedParserConstants {
   private static boolean isType(String word) {
     return switch (word.toLowerCase(Locale.ROOT)) {
       case "json", "jsonb", "uuid", "timestamptz", "timetz", "datetime" -> true;
-      case "text", "string", "varchar", "char", "character", "bytea" -> true;
+      case "name",
+          "ltree",
+          "inet",
+          "cidr",
+          "bpchar",
+          "text",
+          "string",
+          "varchar",
+          "char",
+          "character",
+          "bytea" ->
+          true;
       case "bool", "boolean", "int2", "int4", "int8", "smallint", "int", "integer", "bigint" ->
           true;
       case "float4", "float8", "real", "double", "float", "numeric", "decimal", "dec" -> true;

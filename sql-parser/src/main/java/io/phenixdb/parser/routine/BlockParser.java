@@ -107,7 +107,7 @@ final class BlockParser {
   private Block.Declaration declaration() {
     String name = reader.name();
     if (reader.take("ALIAS", "FOR")) {
-      return new Block.Alias(name, reader.take("$") ? "$" + reader.until(";") : reader.name());
+      return new Block.Alias(name, reader.variable());
     }
     if (reader.take("CURSOR")
         || reader.take("SCROLL", "CURSOR")

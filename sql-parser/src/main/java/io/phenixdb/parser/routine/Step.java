@@ -119,7 +119,10 @@ public sealed interface Step
   record Call(Sql sql) implements Step {}
 
   /** OPEN of a bound cursor with arguments, or of any with a query. */
-  record Open(String cursor, List<Sql> arguments, @Nullable Source query) implements Step {}
+  record Open(String cursor, List<Argument> arguments, @Nullable Source query) implements Step {}
+
+  /** An argument of a cursor; the name is null for a positional one. */
+  record Argument(@Nullable String name, Sql value) {}
 
   /**
    * FETCH, or MOVE where nothing takes the row.

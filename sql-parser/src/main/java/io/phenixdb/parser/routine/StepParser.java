@@ -83,8 +83,11 @@ final class StepParser {
   }
 
   Step.Target target() {
-    return new Step.Target(
-        reader.take("$") ? List.of("$" + reader.smallNumber()) : reader.qualifiedName());
+    List<String> names = new ArrayList<>(List.of(reader.variable()));
+    while (reader.take(".")) {
+      names.add(reader.name());
+    }
+    return new Step.Target(names);
   }
 
   List<Step.Target> targets() {
@@ -110,7 +113,7 @@ final class StepParser {
 
   /** Whether an assignment comes next; the name of a variable may be that of a statement. */
   boolean seesAssignment() {
-    if (!reader.seesAnyName() && !reader.sees("$")) {
+    if (!reader.seesVariable()) {
       return false;
     }
     int mark = reader.mark();
@@ -162,7 +165,7 @@ final class StepParser {
     } else if (reader.sees("FETCH") || reader.sees("MOVE")) {
       return fetch(reader.word().equals("fetch"));
     } else if (reader.take("CLOSE")) {
-      return new Step.Close(reader.name());
+      return new Step.Close(reader.variable());
     } else if (reader.sees("COMMIT", ";") || reader.sees("ROLLBACK", ";")) {
       return new Step.EndTransaction(reader.word().equals("commit"));
     }
@@ -273,16 +276,28 @@ final class StepParser {
 
   /** What follows OPEN. */
   Step.Open open() {
-    String cursor = reader.name();
+    String cursor = reader.variable();
     if (reader.take("FOR") || reader.take("SCROLL", "FOR") || reader.take("NO", "SCROLL", "FOR")) {
       return new Step.Open(cursor, List.of(), source(";"));
     }
-    List<Sql> arguments = List.of();
+    List<Step.Argument> arguments = new ArrayList<>();
     if (reader.take("(")) {
-      arguments = expressions(")");
+      do {
+        arguments.add(argument());
+      } while (reader.take(","));
       reader.expect(")");
     }
     return new Step.Open(cursor, arguments, null);
+  }
+
+  private Step.Argument argument() {
+    int mark = reader.mark();
+    String name = reader.seesAnyName() ? reader.name() : null;
+    if (name == null || reader.takeAny(":=", "=>") == null) {
+      name = null;
+      reader.reset(mark);
+    }
+    return new Step.Argument(name, expression(",", ")"));
   }
 
   private Step fetch(boolean returns) {
@@ -304,7 +319,7 @@ final class StepParser {
     if (!reader.take("FROM")) {
       reader.skip("IN");
     }
-    String cursor = reader.name();
+    String cursor = reader.variable();
     if (returns) {
       reader.expect("INTO");
     }

@@ -1,31 +1,59 @@
 package io.phenixdb.parser.statement;
 
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ANALYZE [table]}: gathers statistics. */
+/** {@code ANALYZE [table, ...]}: gathers statistics. */
 public final class AnalyzeTable extends Statement {
 
-  private final @Nullable SqlIdentifier table;
+  private static final Set<String> OPTIONS =
+      Set.of(
+          "analyze",
+          "buffer_usage_limit",
+          "disable_page_skipping",
+          "freeze",
+          "index_cleanup",
+          "only_database_stats",
+          "parallel",
+          "process_main",
+          "process_toast",
+          "skip_database_stats",
+          "skip_locked",
+          "truncate",
+          "verbose");
+
+  private final SqlNodeList tables;
 
   /** Creates the node. */
-  public AnalyzeTable(SqlParserPos position, @Nullable SqlIdentifier table) {
+  public AnalyzeTable(SqlParserPos position, SqlNodeList tables) {
     super(position);
-    this.table = table;
+    this.tables = tables;
   }
 
-  /** Returns the table, or null for all. */
-  public @Nullable SqlIdentifier table() {
-    return table;
+  /**
+   * Refuses a word that is no option of PostgreSQL's VACUUM or ANALYZE. The options have no effect.
+   */
+  public static void requireOption(SqlIdentifier name) {
+    if (!OPTIONS.contains(name.getSimple())) {
+      throw ParseError.syntax(
+          name.getParserPosition(), "unrecognized option \"" + name.getSimple() + "\"", null);
+    }
+  }
+
+  /** Returns the names of the tables; none means all. */
+  public SqlNodeList tables() {
+    return tables;
   }
 
   @Override
@@ -35,17 +63,17 @@ public final class AnalyzeTable extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList((@Nullable SqlNode) table);
+    return List.<SqlNode>of(tables);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AnalyzeTable(position, children.findName(0));
+    return new AnalyzeTable(position, children.list(0));
   }
 
   @Override
   protected void write(SqlWriter writer) {
     writer.keyword(title());
-    Texts.clause(writer, "", table);
+    Texts.commaList(writer, tables);
   }
 }

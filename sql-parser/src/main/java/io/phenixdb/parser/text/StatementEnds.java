@@ -7,6 +7,7 @@ package io.phenixdb.parser.text;
 public final class StatementEnds {
 
   private boolean afterBegin;
+  private boolean afterDot;
   private int openBlocks;
 
   /** Takes the next token of a script and returns whether it ends a statement. */
@@ -16,12 +17,13 @@ public final class StatementEnds {
     }
     if (openBlocks == 0) {
       openBlocks = afterBegin && token.is("ATOMIC") ? 1 : 0;
-    } else if (token.is("CASE")) {
+    } else if (!afterDot && token.is("CASE")) {
       openBlocks++;
-    } else if (token.is("END")) {
+    } else if (!afterDot && token.is("END")) {
       openBlocks--;
     }
     afterBegin = token.is("BEGIN");
+    afterDot = token.is('.');
     return openBlocks == 0 && token.is(';');
   }
 }

@@ -216,6 +216,16 @@ public final class TokenCursor {
     return sees(Kind.NAME) ? tokens.get(at++).value() : word();
   }
 
+  /** The next name, or a parameter such as {@code $1}. */
+  public String variable() {
+    return sees(Kind.PARAMETER) ? tokens.get(at++).value() : name();
+  }
+
+  /** Whether a name or a parameter comes next. */
+  public boolean seesVariable() {
+    return seesAnyName() || sees(Kind.PARAMETER);
+  }
+
   /** A name with the schema before it, if there is one. */
   public List<String> qualifiedName() {
     List<String> names = new ArrayList<>(List.of(name()));
@@ -253,11 +263,12 @@ public final class TokenCursor {
     int depth = 0;
     while (token(at) instanceof Token token) {
       boolean quoted = token.kind() == Kind.NAME || token.kind() == Kind.STRING;
-      String value = quoted ? "" : token.value().toLowerCase(Locale.ROOT);
+      boolean member = token.kind() == Kind.WORD && follows(".");
+      String value = quoted || member ? "" : token.value().toLowerCase(Locale.ROOT);
       if (wanted.contains(value) && (depth <= 0 || value.equals(";"))) {
         break;
       }
-      boolean field = follows(".") || follows("AS");
+      boolean field = follows("AS");
       depth +=
           switch (field && token.kind() == Kind.WORD && !value.equals("case") ? "" : value) {
             case "(", "[", "case" -> 1;

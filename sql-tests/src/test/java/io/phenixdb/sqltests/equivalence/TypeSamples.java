@@ -197,6 +197,24 @@ final class TypeSamples {
                   name,
                   "00:00:00+14;23:59:59.999999-12;12:00:00+01;11:00:00+00",
                   random -> time(random) + "+02"));
+      case INT4MULTIRANGE, INT8MULTIRANGE, NUMMULTIRANGE ->
+          one(name, "{};{(,)};{[1,2),[2,3)};{[1,3)};{[1,3),[5,)}", "{[%d,200),[300,400)}");
+      case DATEMULTIRANGE, TSMULTIRANGE, TSTZMULTIRANGE ->
+          Stream.of(
+              of(
+                  name,
+                  "{};{(,)};{(,1969-12-31],[2000-01-01,)}",
+                  random -> "{[" + date(random) + ",)}"));
+      case LTREE -> one(name, ";a;a.b;a-b;a.b.c;ab", "top.n%d");
+      case LQUERY -> one(name, "*;*{0,};a|b;!a{1,2}", "*.n%d");
+      case LTXTQUERY -> one(name, "a;a&b;a & b;!(a|b)", "n%d");
+      case REFCURSOR -> one(name, ";a;A", "c%d");
+      case PG_LSN ->
+          Stream.of(
+              of(
+                  name,
+                  "0/0;0/FFFFFFFF;1/0;FFFFFFFF/FFFFFFFF",
+                  random -> "A/" + random.nextInt(300)));
       case INT4RANGE, INT8RANGE, NUMRANGE ->
           one(name, "empty;(,);(,-1];[-1,);[1,2);[1,1];[-2147483648,0)", "[%d,200)");
       case DATERANGE, TSRANGE, TSTZRANGE ->

@@ -1,6 +1,8 @@
 package io.phenixdb.storage.catalog;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ public record TriggerDefinition(
    * @param deferrable whether SET CONSTRAINTS may put it off until the commit
    * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
    * @param partitionId id of the view of the partition that it is for, or 0 for the whole table
+   * @param disabledIn ids of the leaf partitions for whose rows it does not run; null for none
    */
   public record Options(
       @Nullable String oldTable,
@@ -52,9 +55,10 @@ public record TriggerDefinition(
       boolean deferrable,
       boolean deferred,
       boolean disabled,
-      long partitionId) {
+      long partitionId,
+      @Nullable List<Long> disabledIn) {
     /** Those of a trigger that declares none. */
-    public static final Options DEFAULT = new Options(null, null, false, false, false, 0);
+    public static final Options DEFAULT = new Options(null, null, false, false, false, 0, null);
   }
 
   /** Its options. */
@@ -87,7 +91,8 @@ public record TriggerDefinition(
             old.deferrable(),
             old.deferred(),
             old.disabled(),
-            partitionId));
+            partitionId,
+            old.disabledIn()));
   }
 
   /** The same under another name. */
@@ -106,8 +111,13 @@ public record TriggerDefinition(
         options);
   }
 
-  /** The same, switched off or on. */
-  public TriggerDefinition disabled(boolean wanted) {
+  /** The leaf partitions that it is switched off for, some of which may have been dropped. */
+  public List<Long> disabledPartitions() {
+    return Objects.requireNonNullElse(traits().disabledIn(), List.of());
+  }
+
+  /** The same, switched off, or switched on for all but some leaf partitions. */
+  public TriggerDefinition disabled(boolean wanted, Collection<Long> partitions) {
     Options old = traits();
     Options other =
         new Options(
@@ -116,7 +126,8 @@ public record TriggerDefinition(
             old.deferrable(),
             old.deferred(),
             wanted,
-            old.partitionId());
+            old.partitionId(),
+            partitions.isEmpty() ? null : List.copyOf(partitions));
     return new TriggerDefinition(
         id,
         name,

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.report.EngineMetrics;
 import io.phenixdb.storage.engine.report.HeatClass;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
@@ -80,6 +81,8 @@ final class Checkpointer {
 
   private @Nullable JournalFeeder journal;
   private boolean closing;
+
+  private volatile EngineMetrics.Checkpoints completed = new EngineMetrics.Checkpoints(0, 0);
   private Header header;
 
   /**
@@ -169,6 +172,7 @@ final class Checkpointer {
    * tables whose delta is mostly dead.
    */
   synchronized void checkpoint() {
+    long start = System.nanoTime();
     if (directory == null) {
       purge();
       freeze(store ->
@@ -178,6 +182,13 @@ final class Checkpointer {
       freeze(store -> true);
       retention.truncateBefore(header.applied());
     }
+    completed =
+        new EngineMetrics.Checkpoints(
+            completed.count() + 1, completed.nanos() + System.nanoTime() - start);
+  }
+
+  EngineMetrics.Checkpoints completed() {
+    return completed;
   }
 
   /** Makes a checkpoint, unless the one that the caller had to wait for was enough. */

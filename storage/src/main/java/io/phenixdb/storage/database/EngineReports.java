@@ -97,7 +97,7 @@ final class EngineReports {
    *
    * @param backgroundFailures how often work in the background has failed
    */
-  EngineMetrics metrics(long backgroundFailures) {
+  EngineMetrics metrics(long backgroundFailures, EngineMetrics.Checkpoints checkpoints) {
     long deltaRows = 0;
     long deltaBytes = 0;
     for (TableStore store : state.tables()) {
@@ -125,6 +125,7 @@ final class EngineReports {
         new EngineMetrics.HotUse(state.hotBudget().usedBytes(), state.hotBudget().limitBytes()),
         parts.depot().cacheUse(),
         counters.failed(),
-        backgroundFailures);
+        backgroundFailures,
+        checkpoints);
   }
 }

@@ -43,7 +43,10 @@ final class ShardReports {
             sum(shards, each -> each.hotUse().usedBytes()), first.hotUse().budgetBytes()),
         cacheUse(shards.stream().map(EngineMetrics::cacheUse).toList()),
         shards.stream().anyMatch(EngineMetrics::logFailed),
-        sum(shards, EngineMetrics::backgroundFailures));
+        sum(shards, EngineMetrics::backgroundFailures),
+        new EngineMetrics.Checkpoints(
+            sum(shards, each -> each.checkpoints().count()),
+            sum(shards, each -> each.checkpoints().nanos())));
   }
 
   static EngineMetrics.CacheUse cacheUse(List<EngineMetrics.CacheUse> shards) {

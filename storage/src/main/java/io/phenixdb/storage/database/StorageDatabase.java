@@ -660,7 +660,8 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   @Override
   public EngineMetrics metrics() {
-    return reports.metrics(backgroundFailures.sum() + upkeep.failedRuns());
+    return reports.metrics(
+        backgroundFailures.sum() + upkeep.failedRuns(), checkpointer.completed());
   }
 
   @Override

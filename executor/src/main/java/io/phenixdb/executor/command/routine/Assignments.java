@@ -11,7 +11,10 @@ import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares variables and gives them values. Confined to one call. */
@@ -27,16 +30,13 @@ final class Assignments {
   void declare(Block.Declaration declaration, Scope scope) {
     switch (declaration) {
       case Block.Alias alias -> scope.declare(alias.name(), scope.require(List.of(alias.target())));
-      case Block.Cursor cursor ->
-          scope.declare(cursor.name(), new Variable.Cursor(cursor.name(), cursor));
+      case Block.Cursor cursor -> scope.declare(cursor.name(), new Variable.Scalar(cursor));
       case Block.Variable variable -> scope.declare(variable.name(), variable(variable, scope));
     }
   }
 
   private Variable variable(Block.Variable declared, Scope scope) {
-    if (declared.type().equalsIgnoreCase("refcursor")) {
-      return new Variable.Cursor(declared.name(), null);
-    }
+
     Variable variable =
         switch (type(declared.type(), scope)) {
           case DeclaredType.Scalar scalar ->
@@ -147,31 +147,36 @@ final class Assignments {
     if (variable instanceof Variable.Scalar scalar) {
       return scalar;
     }
-    throw new DatabaseException(
-        SqlState.DATATYPE_MISMATCH, "a row or a cursor cannot take a single value");
+    throw new DatabaseException(SqlState.DATATYPE_MISMATCH, "a row cannot take a single value");
   }
 
-  /** Opens a cursor. */
-  Variable.Cursor open(Step.Open open, Scope scope) {
-    Variable.Cursor cursor = scope.cursor(open.cursor());
+  /** Runs the query of a cursor; the caller closes the rows. */
+  Rows rows(Step.Open open, Scope scope) {
     if (open.query() instanceof Step.Source query) {
-      cursor.open(() -> statements.all(query, scope));
-      return cursor;
+      return statements.all(query, scope);
     }
-    List<Block.Variable> parameters = cursor.declaration().parameters();
+    Block.Cursor cursor = scope.cursor(open.cursor()).query();
+    List<Block.Variable> parameters = cursor.parameters();
     if (parameters.size() != open.arguments().size()) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR,
           "cursor \"" + open.cursor() + "\" takes " + parameters.size() + " arguments");
     }
     Scope inner = scope.inner(open.cursor());
+    Map<String, Sql> given = new HashMap<>();
     for (int i = 0; i < parameters.size(); i++) {
-      assign(
-          inner.declare(parameters.get(i).name(), variable(parameters.get(i), scope)),
-          open.arguments().get(i),
-          scope);
+      Step.Argument argument = open.arguments().get(i);
+      given.put(
+          Objects.requireNonNullElse(argument.name(), parameters.get(i).name()), argument.value());
     }
-    cursor.open(() -> statements.all(Step.Source.of(cursor.declaration().query()), inner));
-    return cursor;
+    for (Block.Variable parameter : parameters) {
+      if (!(given.get(parameter.name()) instanceof Sql value)) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR,
+            "cursor \"" + open.cursor() + "\" needs an argument for " + parameter.name());
+      }
+      assign(inner.declare(parameter.name(), variable(parameter, scope)), value, scope);
+    }
+    return statements.all(Step.Source.of(cursor.query()), inner);
   }
 }

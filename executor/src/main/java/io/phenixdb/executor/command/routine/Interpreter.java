@@ -3,6 +3,7 @@ package io.phenixdb.executor.command.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
@@ -32,11 +33,18 @@ final class Interpreter {
   private final Statements statements;
   private final Assignments assignments;
   private final Results results;
+  private final RoutineCursors cursors;
   private final Variable.Scalar found = new Variable.Scalar("found", DataType.BOOLEAN, 0L);
   private long rowCount;
   private @Nullable DatabaseException handled;
 
-  Interpreter(RoutineHost host, Frame frame, Statements statements, Results results) {
+  Interpreter(
+      RoutineHost host,
+      Frame frame,
+      Statements statements,
+      Results results,
+      RoutineCursors cursors) {
+    this.cursors = cursors;
     this.host = host;
     this.frame = frame;
     this.statements = statements;
@@ -124,12 +132,9 @@ final class Interpreter {
       case Step.Raise raise -> Raising.raise(raise, sql -> text(sql, scope), handled, host);
       case Step.Run run -> sql(run, scope);
       case Step.Call call -> call(call, scope);
-      case Step.Open open -> assignments.open(open, scope);
+      case Step.Open open -> open(open, scope, true);
       case Step.Fetch fetch -> fetch(fetch, scope);
-      case Step.Close close -> {
-        var unused = scope.cursor(close.cursor()).rows();
-        scope.cursor(close.cursor()).close();
-      }
+      case Step.Close close -> cursors.close(cursorName(close.cursor(), scope));
       case Step.Diagnostics item ->
           assignments.assign(item.target().names(), diagnostics(item), scope);
       case Step.EndTransaction end -> endTransaction(end.commit());
@@ -242,8 +247,31 @@ final class Interpreter {
         counter::set);
   }
 
+  /**
+   * Opens a cursor and returns its name. It outlives the call if the caller can learn that name.
+   */
+  private String open(Step.Open open, Scope scope, boolean mayOutlive) {
+    Variable.Scalar variable = scope.cursor(open.cursor());
+    if (variable.get().boxed() == null) {
+      variable.assign(Value.of(host.cursors().newName()), statements.context());
+    }
+    String name = cursorName(open.cursor(), scope);
+    boolean shared = mayOutlive && (results.hasCursors() || !Cursors.isGenerated(name));
+    cursors.open(name, () -> assignments.rows(open, scope), shared);
+    scope.atEndOf(open.cursor(), () -> cursors.closeLocal(name));
+    return name;
+  }
+
+  private String cursorName(String variable, Scope scope) {
+    if (scope.cursor(variable).get().text(statements.context()) instanceof String name) {
+      return name;
+    }
+    throw new DatabaseException(
+        SqlState.INVALID_CURSOR_NAME, "cursor \"" + variable + "\" is not open");
+  }
+
   private Step.@Nullable Jump cursor(Step.ForCursor loop, Scope outer) {
-    Variable.Cursor cursor = assignments.open(loop.open(), outer);
+    String name = open(loop.open(), outer, false);
     Scope scope = outer.inner(loop.label());
     Variable.Fields record =
         scope.declare(
@@ -253,10 +281,11 @@ final class Interpreter {
           loop.label(),
           loop.body(),
           scope,
-          () -> cursor.rows().next(),
+          () ->
+              cursors.fetch(name, false, 1) instanceof Row row && row.values() != null ? row : null,
           row -> record.assign(row, statements.context()));
     } finally {
-      cursor.close();
+      cursors.closeLocal(name);
     }
   }
 
@@ -405,12 +434,11 @@ final class Interpreter {
   }
 
   private void fetch(Step.Fetch fetch, Scope scope) {
-    Rows rows = scope.cursor(fetch.cursor()).rows();
+
     long count = statements.number(fetch.count(), scope, "the position of FETCH");
-    long origin = !fetch.absolute() ? rows.position() : count < 0 ? rows.count() + 1 : 0;
-    Row row = rows.seek(origin + Math.clamp(count, -rows.count() - 1, rows.count() + 1));
-    assignments.assign(fetch.into(), row == null ? new Row(rows.type(), null) : row, scope);
-    counted(row == null ? 0 : 1, true);
+    Row row = cursors.fetch(cursorName(fetch.cursor(), scope), fetch.absolute(), count);
+    assignments.assign(fetch.into(), row, scope);
+    counted(row.values() == null ? 0 : 1, true);
   }
 
   private @Nullable String text(Sql expression, Scope scope) {

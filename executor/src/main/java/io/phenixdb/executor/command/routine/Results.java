@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What one call of a routine returns, as it is put together. Confined to that call. */
@@ -37,6 +38,16 @@ final class Results implements AutoCloseable {
   /** Whether it returns one value, not a row. */
   boolean isScalar() {
     return type instanceof DeclaredType.Scalar;
+  }
+
+  /** Whether it can hold the name of a cursor. */
+  boolean hasCursors() {
+    Stream<DataType> types =
+        switch (type) {
+          case DeclaredType.Scalar scalar -> Stream.of(scalar.type());
+          case DeclaredType.Row row -> row.fields().stream().map(DeclaredType.Field::type);
+        };
+    return types.flatMap(DataType::parts).anyMatch(DataType.REFCURSOR::equals);
   }
 
   boolean hasOutputs() {

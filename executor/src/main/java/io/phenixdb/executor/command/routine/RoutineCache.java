@@ -104,6 +104,9 @@ public final class RoutineCache {
      * for.
      */
     @Nullable Object @Nullable [] parameters(Scope scope, RoutineHost host) {
+      if (!plan.tables().isEmpty() && !plan.tables().equals(scope.tables())) {
+        return null;
+      }
       List<EmbeddedPlan.Binding> bindings = plan.bindings();
       List<DataType> wanted = plan.statement().parameters();
       @Nullable Object[] values = new @Nullable Object[bindings.size()];

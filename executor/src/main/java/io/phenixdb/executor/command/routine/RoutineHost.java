@@ -3,8 +3,10 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
@@ -62,4 +64,13 @@ public interface RoutineHost {
 
   /** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
   void defer(TriggerCall call);
+
+  /** The cursors of the session. */
+  Cursors cursors();
+
+  /**
+   * Gives the session a cursor over a copy of some rows, until the transaction ends or is rolled
+   * back.
+   */
+  void openCursor(String name, List<PlannedStatement.ResultColumn> columns, BatchCursor rows);
 }

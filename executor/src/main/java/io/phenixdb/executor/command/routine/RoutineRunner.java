@@ -13,6 +13,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
@@ -23,6 +24,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,7 @@ public final class RoutineRunner implements Routines {
 
   private final RoutineHost host;
   private final RoutineCache cache;
+  private final RoutineCursors cursors;
   private int depth;
   private int triggerDepth;
 
@@ -59,6 +63,7 @@ public final class RoutineRunner implements Routines {
   public RoutineRunner(RoutineHost host, RoutineCache cache) {
     this.host = host;
     this.cache = cache;
+    this.cursors = new RoutineCursors(host);
   }
 
   @Override
@@ -70,7 +75,10 @@ public final class RoutineRunner implements Routines {
 
   @Override
   public @Nullable Object call(
-      InterpretedFunction function, @Nullable Object[] arguments, DataType type) {
+      InterpretedFunction function,
+      @Nullable Object[] arguments,
+      IntFunction<DataType> types,
+      DataType type) {
     FunctionDefinition definition = function.definition();
     if (function.shape() == InterpretedFunction.Shape.FOLD) {
       Statements statements =
@@ -82,7 +90,7 @@ public final class RoutineRunner implements Routines {
     }
     boolean skipped = definition.strict() && Arrays.stream(arguments).anyMatch(Objects::isNull);
     List<Row> rows =
-        skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments);
+        skipped ? List.of() : invoke(new Frame(function, definition.id(), false), arguments, types);
     ExecutionContext context = host.execution(arguments);
     if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
       DeclaredType.Row nothing =
@@ -139,7 +147,8 @@ public final class RoutineRunner implements Routines {
     List<Row> rows =
         invoke(
             new Frame(call.procedure(), id == 0 ? cache.anonymousOwner() : id, topLevel),
-            arguments);
+            arguments,
+            i -> requireNonNull(call.arguments()).columns().get(i).type());
     if (call.columns().isEmpty()) {
       return Outcome.DONE;
     }
@@ -150,7 +159,7 @@ public final class RoutineRunner implements Routines {
     return Outcome.rows(List.of(Batch.of(1, columns)));
   }
 
-  private List<Row> invoke(Frame frame, @Nullable Object[] arguments) {
+  private List<Row> invoke(Frame frame, @Nullable Object[] arguments, IntFunction<DataType> types) {
     FunctionDefinition function = frame.definition();
     Statements statements = new Statements(this, host, cache, frame);
     Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
@@ -164,7 +173,10 @@ public final class RoutineRunner implements Routines {
       boolean column = number >= function.parameters().size();
       boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
       boolean passed = input || function.traits().procedure();
-      Variable variable = variable(parameter, input ? arguments[given] : null, statements);
+      Variable variable =
+          RoutineTypes.isRecord(parameter.type())
+              ? record(parameter, new Value(types.apply(given), arguments[given]), statements)
+              : variable(parameter, input ? arguments[given] : null, statements);
       Consumer<Value> constraints = statements.constraints(parameter.type());
       variable.constrain(constraints);
       if (input && !constraints.equals(Variable.UNCONSTRAINED)) {
@@ -210,6 +222,19 @@ public final class RoutineRunner implements Routines {
     };
   }
 
+  private static Variable record(
+      FunctionDefinition.Parameter parameter, Value argument, Statements statements) {
+    Variable.Fields fields = new Variable.Fields(parameter.name(), DeclaredType.Row.RECORD);
+    if (argument.type().row() instanceof RowType row) {
+      fields.assign(Row.of(DeclaredType.Row.of(row), argument.boxed()), statements.context());
+    } else if (argument.boxed() != null) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "parameter " + parameter.name() + " takes a row, not " + argument.type());
+    }
+    return fields;
+  }
+
   private static Value valueOf(Variable parameter) {
     return parameter instanceof Variable.Fields row
         ? row.get().packed()
@@ -221,6 +246,7 @@ public final class RoutineRunner implements Routines {
     FunctionDefinition.Options options = function.traits();
     depth++;
     try (results;
+        scope;
         var _ = statements.withOwnSnapshots()) {
       if (depth > MAX_DEPTH) {
         throw new DatabaseException(
@@ -241,7 +267,8 @@ public final class RoutineRunner implements Routines {
           user,
           options.settings(),
           () -> {
-            new Interpreter(host, frame, statements, results).run(cache.body(function), scope);
+            new Interpreter(host, frame, statements, results, cursors)
+                .run(cache.body(function), scope);
             return results.rows();
           });
     } finally {
@@ -259,17 +286,26 @@ public final class RoutineRunner implements Routines {
   /** Whether the row is in the trigger's partition, if it has one, and its WHEN holds. */
   boolean applies(TriggerCall call) {
     long partitionId = call.trigger().traits().partitionId();
-    if (partitionId != 0
-        && call.trigger().eachRow()
-        && !holds(
-            call,
-            new PartitionConditions(call.table())
-                .within(partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD),
-            new PartitionConditions(call.table())::binding)) {
+    if (partitionId != 0 && call.trigger().eachRow() && !isIn(call, partitionId)) {
       return false;
+    }
+    for (long disabled : call.trigger().disabledPartitions()) {
+      if (call.table().partitioning() != null
+          && call.table().partitioning().ofView(disabled) != null
+          && isIn(call, disabled)) {
+        return false;
+      }
     }
     return !(call.trigger().condition() instanceof String condition)
         || holds(call, condition, catalog -> catalog.binding(call.table().id(), condition));
+  }
+
+  private boolean isIn(TriggerCall call, long partitionId) {
+    PartitionConditions conditions = new PartitionConditions(call.table());
+    return holds(
+        call,
+        conditions.within(partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD),
+        conditions::binding);
   }
 
   private boolean holds(
@@ -312,8 +348,8 @@ public final class RoutineRunner implements Routines {
   }
 
   @Override
-  public boolean inTrigger() {
-    return triggerDepth > 0;
+  public int triggerDepth() {
+    return triggerDepth;
   }
 
   private Frame frame(TriggerCall call) {

@@ -3,6 +3,7 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.Variables;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
@@ -17,6 +18,9 @@ final class Scope implements Variables, AutoCloseable {
   private final boolean columnsFirst;
   private final Map<String, Rows> tables;
   private final Map<String, Variable> variables = new HashMap<>();
+
+  /** What closes the cursor that each variable has opened last. */
+  private final Map<String, Runnable> closers = new HashMap<>();
 
   /**
    * The outermost scope.
@@ -89,8 +93,9 @@ final class Scope implements Variables, AutoCloseable {
     return variable;
   }
 
-  Variable.Cursor cursor(String name) {
-    if (require(List.of(name)) instanceof Variable.Cursor cursor) {
+  Variable.Scalar cursor(String name) {
+    if (require(List.of(name)) instanceof Variable.Scalar cursor
+        && cursor.type().type().equals(DataType.REFCURSOR)) {
       return cursor;
     }
     throw new DatabaseException(
@@ -102,7 +107,7 @@ final class Scope implements Variables, AutoCloseable {
     return switch (find(names)) {
       case Variable.Scalar scalar -> scalar.type();
       case Variable.Fields row -> row.type();
-      case Variable.Cursor _ -> null;
+
       case null -> null;
     };
   }
@@ -127,13 +132,18 @@ final class Scope implements Variables, AutoCloseable {
     tables.forEach((name, rows) -> context.setWorkingTable(name, rows.all()));
   }
 
+  /** Runs an action when the block that declares a variable ends. */
+  void atEndOf(String variable, Runnable closer) {
+    if (outer == null || variables.containsKey(variable)) {
+      closers.put(variable, closer);
+    } else {
+      outer.atEndOf(variable, closer);
+    }
+  }
+
   /** Closes its cursors. */
   @Override
   public void close() {
-    for (Variable variable : variables.values()) {
-      if (variable instanceof Variable.Cursor cursor) {
-        cursor.close();
-      }
-    }
+    closers.values().forEach(Runnable::run);
   }
 }

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A variable of a routine. Confined to one call. */
@@ -28,12 +27,29 @@ sealed interface Variable {
     private @Nullable Object value;
     private boolean constant;
     private boolean notNull;
+    private Block.@Nullable Cursor query;
     private Consumer<Value> constraints = UNCONSTRAINED;
 
     Scalar(String name, DataType type, @Nullable Object value) {
       this.name = name;
       this.type = new DeclaredType.Scalar(type);
       this.value = value;
+    }
+
+    /** The variable of a bound cursor. */
+    Scalar(Block.Cursor cursor) {
+      this(cursor.name(), DataType.REFCURSOR, null);
+      this.query = cursor;
+    }
+
+    /** The parameters and the query of a bound cursor; 42601 for any other variable. */
+    Block.Cursor query() {
+      if (query == null) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR,
+            "cursor \"" + name + "\" has no query; write OPEN " + name + " FOR ...");
+      }
+      return query;
     }
 
     DeclaredType.Scalar type() {
@@ -150,54 +166,6 @@ sealed interface Variable {
       }
       if (constraints != null) {
         constraints.accept(get().packed());
-      }
-    }
-  }
-
-  /** A cursor; it has rows while it is open. */
-  final class Cursor implements Variable {
-    private final String name;
-    private final Block.@Nullable Cursor declaration;
-    private @Nullable Rows rows;
-
-    /** A cursor with its query, or an unbound one for null. */
-    Cursor(String name, Block.@Nullable Cursor declaration) {
-      this.name = name;
-      this.declaration = declaration;
-    }
-
-    /** Its parameters and its query; 42601 for an unbound cursor. */
-    Block.Cursor declaration() {
-      if (declaration == null) {
-        throw new DatabaseException(
-            SqlState.SYNTAX_ERROR,
-            "cursor \"" + name + "\" has no query; write OPEN " + name + " FOR ...");
-      }
-      return declaration;
-    }
-
-    void open(Supplier<Rows> query) {
-      if (rows != null) {
-        throw new DatabaseException(
-            SqlState.DUPLICATE_CURSOR, "cursor \"" + name + "\" is open already");
-      }
-      rows = query.get();
-    }
-
-    /** Its rows; 34000 unless it is open. */
-    Rows rows() {
-      if (rows == null) {
-        throw new DatabaseException(
-            SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" is not open");
-      }
-      return rows;
-    }
-
-    /** Closes it if it is open. */
-    void close() {
-      if (rows != null) {
-        rows.close();
-        rows = null;
       }
     }
   }

@@ -112,6 +112,11 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
+  public boolean isForwarded() {
+    return route.held() instanceof Reply.Status status && status.inTransaction();
+  }
+
+  @Override
   public PreparedStatement plan(String sql, Preparation how) {
     return locked(() -> new ForwardingStatement(this, Request.Prepare.of(newId(), sql, how)));
   }

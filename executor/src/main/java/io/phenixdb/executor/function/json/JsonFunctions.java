@@ -49,7 +49,11 @@ public final class JsonFunctions {
       case JSON_REMOVE -> args -> (row, out) -> out.appendString(JsonRemoval.without(args, row));
       case JSON_REMOVE_PATH -> JsonEditing::removePath;
       case JSON_STRIP_NULLS ->
-          args -> (row, out) -> out.appendString(JsonRemoval.withoutNulls(args.string(0, row)));
+          args ->
+              (row, out) ->
+                  out.appendString(
+                      JsonRemoval.withoutNulls(
+                          args.string(0, row), args.count() > 1 && args.longAt(1, row) != 0));
       case JSON_PRETTY -> JsonEditing::pretty;
       case JSON_HAS_KEY ->
           args ->

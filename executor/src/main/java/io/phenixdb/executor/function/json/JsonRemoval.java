@@ -96,19 +96,20 @@ final class JsonRemoval {
   }
 
   /** A value without the members, at any depth, that are null. */
-  static String withoutNulls(String json) {
+  static String withoutNulls(String json, boolean inArrays) {
     JsonText value = new JsonText(json.strip());
     if (value.at(0) == '{') {
       Map<String, String> members = JsonEditing.members(value);
       members.values().removeIf("null"::equals);
-      members.replaceAll((name, member) -> withoutNulls(member));
+      members.replaceAll((name, member) -> withoutNulls(member, inArrays));
       return JsonEditing.object(members);
     }
     if (value.at(0) != '[') {
       return value.text();
     }
     List<String> elements = JsonEditing.elements(value);
-    elements.replaceAll(JsonRemoval::withoutNulls);
+    elements.removeIf(element -> inArrays && element.equals("null"));
+    elements.replaceAll(element -> withoutNulls(element, inArrays));
     return JsonEditing.array(elements);
   }
 }

@@ -53,7 +53,7 @@ record PathDatetime(
         Objects.requireNonNullElse(time, LocalTime.MIDNIGHT));
   }
 
-  private OffsetDateTime zoned(@Nullable ZoneId zone) {
+  OffsetDateTime zoned(@Nullable ZoneId zone) {
     if (offset != null) {
       return local().atOffset(offset);
     }

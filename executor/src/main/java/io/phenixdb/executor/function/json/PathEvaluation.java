@@ -86,6 +86,12 @@ final class PathEvaluation {
       case PathExpression.Filter step ->
           run(step.of(), place, unwrapping(item -> filter(item, step, place, sink)));
       case PathExpression.Method step -> run(step.of(), place, method(step.name(), sink));
+      case PathExpression.Conversion step ->
+          run(
+              step.of(),
+              place,
+              unwrapping(item ->
+                  sink.accept(new PathConversions(step, item).convert(environment.zone()))));
       case PathExpression.Datetime step ->
           run(step.of(), place, unwrapping(item -> sink.accept(datetime(item, step.template()))));
       case PathExpression.Signed step ->
@@ -274,7 +280,7 @@ final class PathEvaluation {
     return pairs;
   }
 
-  private static JsonItem datetime(JsonItem item, @Nullable String template) {
+  static JsonItem datetime(JsonItem item, @Nullable String template) {
     if (!item.isString()) {
       throw new DatabaseException(
           SqlState.INVALID_JSON_DATETIME, ".datetime() in a JSON path wants a string");

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.regex.Regex;
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,10 @@ sealed interface PathExpression {
 
   /** {@code -x} or {@code +x}. */
   record Signed(PathExpression of, boolean negative) implements PathExpression {}
+
+  /** {@code .integer()}, {@code .timestamp(3)} and the other {@link PathConversions}. */
+  record Conversion(PathExpression of, String type, List<BigDecimal> arguments)
+      implements PathExpression {}
 
   /** {@code .datetime("template")}; without a template it reads the forms of ISO 8601. */
   record Datetime(PathExpression of, @Nullable String template) implements PathExpression {}

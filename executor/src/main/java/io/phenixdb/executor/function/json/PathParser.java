@@ -7,6 +7,7 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -164,6 +165,15 @@ final class PathParser {
     }
   }
 
+  private BigDecimal methodArgument(boolean signed) {
+    String sign = signed && !take("+") && take("-") ? "-" : "";
+    String digits = word();
+    if (!digits.matches("[0-9]+")) {
+      throw unexpected();
+    }
+    return PathNumbers.parse(sign + digits);
+  }
+
   private PathExpression member(PathExpression of) {
     if (take("**")) {
       return descendants(of);
@@ -185,6 +195,14 @@ final class PathParser {
       String template = ahead("\"") ? quoted() : null;
       require(")");
       return new PathExpression.Datetime(of, template);
+    }
+    if (PathConversions.MAX_ARGUMENTS.get(name) instanceof Integer most) {
+      List<BigDecimal> arguments = new ArrayList<>();
+      while (arguments.size() < most && (arguments.isEmpty() ? !ahead(")") : take(","))) {
+        arguments.add(methodArgument(most > 1));
+      }
+      require(")");
+      return new PathExpression.Conversion(of, name, arguments);
     }
     if (!METHODS.contains(name)) {
       throw Errors.notSupported(

@@ -8,6 +8,7 @@ import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.codec.Multirange;
 import io.phenixdb.executor.value.codec.ValueRange;
 import io.phenixdb.executor.value.codec.ValueRange.Cut;
 import io.phenixdb.planner.catalog.builtin.Declaration;
@@ -86,7 +87,7 @@ public enum RangeFunction implements ComputedFunction {
     return boxed(type).appending();
   }
 
-  private BoxedFunction boxed(DataType type) {
+  BoxedFunction boxed(DataType type) {
     return switch (this) {
       case RANGE_OF ->
           (args, row) ->
@@ -120,11 +121,16 @@ public enum RangeFunction implements ComputedFunction {
     };
   }
 
+  /** A range, or the span of a multirange. */
   private static ValueRange range(Arguments args, int argument, int row) {
-    return ValueRange.decode(args.value(argument, row));
+    DataType type = args.type(argument);
+    byte[] value = args.value(argument, row);
+    return Objects.requireNonNull(type.extension()).boundType() != null
+        ? ValueRange.decode(value)
+        : Multirange.decode(value, type).span();
   }
 
-  private static ValueRange single(@Nullable Object value) {
+  static ValueRange single(@Nullable Object value) {
     return new ValueRange(new Cut(value, false), new Cut(value, true));
   }
 

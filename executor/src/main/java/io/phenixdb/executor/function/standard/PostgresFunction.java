@@ -44,10 +44,16 @@ public enum PostgresFunction implements ComputedFunction {
   HASHTEXTEXTENDED(takes(VARCHAR, BIGINT).gives(BIGINT)),
   /** The cast of up to eight bytes to an integer, most significant first. */
   INTEGER_OF_BYTES(takes(VARBINARY, INTEGER).gives(BIGINT).named("$INTEGER_OF_BYTES").hidden()),
+  /** The {@code xmin} of a row id: a number in the range of transaction IDs. */
+  ROW_VERSION(takes(BIGINT).gives(BIGINT).named("$ROW_VERSION").hidden()),
   /** Arguments: a dictionary such as english_stem, a word. Empty for a stop word. */
   TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS));
 
   private static final String STEMMER_SUFFIX = "_stem";
+  private static final long FIRST_XID = 3;
+
+  /** A prime far from a power of two, so that ids that differ in their high bits stay far apart. */
+  private static final long XID_MODULUS = 2_654_435_761L;
 
   private final Declaration declaration;
 
@@ -77,6 +83,8 @@ public enum PostgresFunction implements ComputedFunction {
           case HASHTEXT -> (args, row) -> (int) hash(args.string(0, row), 0);
           case HASHTEXTEXTENDED -> (args, row) -> hash(args.string(0, row), args.longAt(1, row));
           case INTEGER_OF_BYTES -> (args, row) -> integer(args.value(0, row), args.intAt(1, row));
+          case ROW_VERSION ->
+              (args, row) -> FIRST_XID + Math.floorMod(args.longAt(0, row), XID_MODULUS);
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();

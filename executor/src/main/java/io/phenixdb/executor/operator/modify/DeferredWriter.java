@@ -27,7 +27,7 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
   private final List<Runnable> changes = new ArrayList<>();
 
   DeferredWriter(ExecutionContext context, Triggers triggers) {
-    this.transaction = new DirectWriter(context.transaction(), triggers);
+    this.transaction = new DirectWriter(context, triggers);
     this.memory = new Buffer(context.memory());
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.catalog.Catalog;
@@ -46,7 +47,10 @@ public final class InsertModification extends Modification {
 
   @Override
   public void runAll(ExecutionContext context, Batch parameters) {
-    runAll(context, parameters, rows -> context.transaction().insert(evaluators.table(), rows));
+    runAll(
+        context,
+        parameters,
+        rows -> new DirectWriter(context, Triggers.NONE).insert(evaluators.table(), rows));
   }
 
   /** The same with another place for the rows. */

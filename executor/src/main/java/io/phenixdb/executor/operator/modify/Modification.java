@@ -84,7 +84,7 @@ public abstract sealed class Modification implements CompiledModification
 
   @Override
   public final ModifyResult run(ExecutionContext context) {
-    return runWith(context, triggers -> new DirectWriter(context.transaction(), triggers));
+    return runWith(context, triggers -> new DirectWriter(context, triggers));
   }
 
   /** Runs as a statement of its own whose changes go to a writer. */

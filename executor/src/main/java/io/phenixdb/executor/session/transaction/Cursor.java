@@ -224,6 +224,29 @@ public final class Cursor implements AutoCloseable {
     }
   }
 
+  /** Goes back before the first row, which it must have kept. */
+  void rewind() {
+    position = 0;
+  }
+
+  /** Raises 55000 unless its statement has run and is not running. */
+  public void requireIdle() {
+    requireUsable();
+    if (executing || !hasRun()) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the query of the cursor has not been completed");
+    }
+  }
+
+  /** Moves to a position or by a distance, and returns the row there, or null. */
+  public @Nullable Batch fetchRow(boolean absolute, long rows) {
+    requireIdle();
+    completeFetch();
+    return step(
+        seek(absolute ? CursorCommand.Direction.ABSOLUTE : CursorCommand.Direction.RELATIVE, rows));
+  }
+
   /** Completes the movement of the previous FETCH, whose rows may not all have been read. */
   void completeFetch() {
     if (fetch != null) {

@@ -26,6 +26,7 @@ public final class CursorStatement implements PreparedStatement {
   private final TransactionalSession session;
   private final Cursors cursors;
   private final String sql;
+  private final Preparation how;
   private final CursorCommand command;
 
   /** The query of a DECLARE. */
@@ -39,6 +40,7 @@ public final class CursorStatement implements PreparedStatement {
     this.session = session;
     this.cursors = session.transaction().cursors();
     this.sql = sql;
+    this.how = how;
     this.command = command;
     this.query =
         command instanceof CursorCommand.Declare declare
@@ -71,6 +73,11 @@ public final class CursorStatement implements PreparedStatement {
 
   @Override
   public List<ResultColumn> columns() {
+    if (isForLeader()) {
+      try (PreparedStatement remote = session.plan(sql, how)) {
+        return remote.columns();
+      }
+    }
     return command instanceof CursorCommand.Fetch fetch
             && !fetch.move()
             && cursors.find(fetch.name()) instanceof Cursor cursor
@@ -87,6 +94,11 @@ public final class CursorStatement implements PreparedStatement {
   public Result execute(
       List<? extends @Nullable Object> parameters, long maxRows, long timeoutMillis) {
     session.transaction().requireNotAborted();
+    if (isForLeader()) {
+      try (PreparedStatement remote = session.plan(sql, how)) {
+        return remote.execute(parameters, maxRows, timeoutMillis);
+      }
+    }
     return switch (command) {
       case CursorCommand.Declare declare -> {
         declare(declare, parameters, timeoutMillis);
@@ -103,6 +115,17 @@ public final class CursorStatement implements PreparedStatement {
         yield new Count(0);
       }
     };
+  }
+
+  /** Whether the cursor can only be one that a routine has opened on the leader. */
+  private boolean isForLeader() {
+    String name =
+        switch (command) {
+          case CursorCommand.Declare _ -> null;
+          case CursorCommand.Fetch fetch -> fetch.name();
+          case CursorCommand.Close close -> close.name();
+        };
+    return name != null && cursors.find(name) == null && session.isForwarded();
   }
 
   private void declare(

@@ -1,7 +1,10 @@
 package io.phenixdb.executor.session.transaction;
 
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cursors {
   private static final int MAX_CURSORS = 10_000;
+  private static final String GENERATED = "<unnamed portal ";
 
   private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
@@ -21,6 +25,8 @@ public final class Cursors {
 
   /** Cursors with lower numbers belong to earlier transactions. */
   private long firstOfTransaction;
+
+  private long generatedNames;
 
   private record Entry(Cursor cursor, long number, boolean held) {}
 
@@ -46,6 +52,39 @@ public final class Cursors {
     entries.put(name, new Entry(cursor, nextNumber++, held));
   }
 
+  /** A name for a cursor that has none. */
+  public String newName() {
+    return GENERATED + ++generatedNames + ">";
+  }
+
+  /** Whether a name comes from {@link #newName}. */
+  public static boolean isGenerated(String name) {
+    return name.startsWith(GENERATED);
+  }
+
+  /**
+   * Adds a scrollable cursor that reads all rows at once. It is closed when the effects end or are
+   * undone.
+   */
+  public void addComputed(
+      String name, List<ResultColumn> columns, BatchCursor rows, TransactionEffects effects) {
+    Cursor cursor = new Cursor(new ComputedRows(columns, rows), new PassedRows(true, this));
+    long number = nextNumber;
+    add(name, cursor, false);
+    effects.add(
+        new TransactionEffects.Effect() {
+          @Override
+          public void end() {
+            if (entries.get(name) instanceof Entry entry && entry.number() == number) {
+              close(name);
+            }
+          }
+        });
+    cursor.execute(0);
+    cursor.skip(Long.MAX_VALUE);
+    cursor.rewind();
+  }
+
   /** The cursor of a name; 34000 if there is none. */
   public Cursor get(String name) {
     if (find(name) instanceof Cursor cursor) {
@@ -55,7 +94,8 @@ public final class Cursors {
         SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" does not exist");
   }
 
-  @Nullable Cursor find(String name) {
+  /** The cursor of a name, or null. */
+  public @Nullable Cursor find(String name) {
     return entries.get(name) instanceof Entry entry ? entry.cursor() : null;
   }
 

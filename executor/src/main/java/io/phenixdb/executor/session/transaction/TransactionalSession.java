@@ -9,7 +9,10 @@ public interface TransactionalSession extends PreparingSession {
   /** The state machine on this node, also while the transaction runs on the leader. */
   TransactionMachine transaction();
 
-  /** Prepares any statement other than DECLARE, FETCH, MOVE and CLOSE. */
+  /**
+   * Prepares any statement other than DECLARE, FETCH, MOVE and CLOSE; those too if {@link
+   * #isForwarded}.
+   */
   PreparedStatement plan(String sql, Preparation how);
 
   @Override
@@ -17,5 +20,10 @@ public interface TransactionalSession extends PreparingSession {
     return CursorCommand.of(sql) instanceof CursorCommand command
         ? new CursorStatement(this, sql, command, how)
         : plan(sql, how);
+  }
+
+  /** Whether the open transaction runs on another node, which has the cursors of its routines. */
+  default boolean isForwarded() {
+    return false;
   }
 }

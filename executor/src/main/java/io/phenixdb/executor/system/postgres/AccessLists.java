@@ -5,11 +5,17 @@ import io.phenixdb.storage.catalog.access.AccessList;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Privileges in the form {@code grantee=letters/grantor}. Stateless. */
@@ -26,6 +32,9 @@ final class AccessLists {
           Privilege.EXECUTE,
           Privilege.USAGE,
           Privilege.CREATE);
+
+  private static final Pattern ITEM =
+      Pattern.compile("((?:\"[^\"]*+\")++|[^=]*+)=([a-zA-Z*]*+)/(.+)");
 
   private AccessLists() {}
 
@@ -97,6 +106,37 @@ final class AccessLists {
       case "L" -> List.of(all.formatted("rw"));
       default -> List.of();
     };
+  }
+
+  /** The rows of {@code aclexplode}: grantor, grantee, privilege, and whether it is grantable. */
+  static List<List<String>> entries(List<?> items, Principals principals) {
+    UnaryOperator<String> oid =
+        role ->
+            Objects.toString(
+                role.isEmpty() ? null : principals.oid(ObjectNames.parts(role).getFirst()), "0");
+    List<List<String>> rows = new ArrayList<>();
+    for (Object text : items) {
+      Matcher item = ITEM.matcher(String.valueOf(text));
+      if (!item.matches()) {
+        throw new DatabaseException(
+            SqlState.INVALID_TEXT_REPRESENTATION, "'" + text + "' is no aclitem");
+      }
+      Map<Character, String> words = new LinkedHashMap<>();
+      ORDER.forEach(privilege -> words.put(letter(privilege), privilege.name()));
+      words.put('T', "TEMPORARY");
+      words.put('c', "CONNECT");
+      words.forEach((letter, word) -> {
+        if (item.group(2).indexOf(letter) >= 0) {
+          rows.add(
+              List.of(
+                  oid.apply(item.group(3)),
+                  oid.apply(item.group(1)),
+                  word,
+                  Boolean.toString(item.group(2).contains(letter + "*"))));
+        }
+      });
+    }
+    return rows;
   }
 
   private static String item(Parties parties, Map<Privilege, Boolean> privileges) {

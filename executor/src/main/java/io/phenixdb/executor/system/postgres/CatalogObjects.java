@@ -5,12 +5,14 @@ import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,11 +44,17 @@ final class CatalogObjects {
   private final CatalogCache cache;
   private final Catalog catalog;
   private final RelationReader relations;
+  private final RelationReader.ColumnsOfView columns;
 
   CatalogObjects(CatalogCache cache, RelationReader.ColumnsOfView columns) {
     this.cache = cache;
     this.catalog = cache.directory.catalog();
+    this.columns = columns;
     this.relations = new RelationReader(catalog, columns);
+  }
+
+  List<ResultColumn> columnsOf(ViewDefinition view) {
+    return columns.of(view);
   }
 
   Catalog catalog() {

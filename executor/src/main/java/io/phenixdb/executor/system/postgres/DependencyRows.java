@@ -2,13 +2,18 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 
 /** Rows about what needs what, from which dumps find their order: sequences, tables, views. */
 final class DependencyRows {
@@ -45,7 +50,7 @@ final class DependencyRows {
             "is_instead",
             true,
             "ev_action",
-            view.sql());
+            targetList(view));
       }
     }
   }
@@ -152,5 +157,37 @@ final class DependencyRows {
         PostgresCatalog.PGVECTOR_OID,
         "deptype",
         'e');
+  }
+
+  /**
+   * The part of PostgreSQL's node tree from which PostgREST learns where a view's columns come
+   * from.
+   */
+  private String targetList(Relation relation) {
+    StringJoiner entries = new StringJoiner(" ", "({QUERY :commandType 1 :targetList (", ")})");
+    int number = 0;
+    for (ResultColumn column :
+        objects.catalog().view(relation.name()) instanceof ViewDefinition view
+            ? objects.columnsOf(view)
+            : List.<ResultColumn>of()) {
+      Relation origin = objects.relation(new QualifiedName(column.schema(), column.table()));
+      int position =
+          origin == null
+              ? 0
+              : 1
+                  + origin.columns().stream()
+                      .map(Attribute::name)
+                      .toList()
+                      .indexOf(column.column());
+      entries.add(
+          "{TARGETENTRY :resno "
+              + ++number
+              + " :resorigtbl "
+              + (origin == null ? 0 : origin.oid())
+              + " :resorigcol "
+              + position
+              + "}");
+    }
+    return entries.toString();
   }
 }

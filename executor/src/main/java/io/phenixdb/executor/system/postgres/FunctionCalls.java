@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.text.EncodingFunctions;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -17,6 +18,7 @@ import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
@@ -42,6 +44,7 @@ final class FunctionCalls implements CatalogCalls {
   private final FunctionTexts functions;
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
+  private final String user;
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
   private final StatementRows statements;
@@ -62,6 +65,7 @@ final class FunctionCalls implements CatalogCalls {
     this.statements = statements;
     this.followedMicros = followedMicros;
     this.engine = engine;
+    this.user = context.user();
     this.transaction = context.transaction();
     this.objects = objects;
     this.sizes = sizes;
@@ -174,7 +178,19 @@ final class FunctionCalls implements CatalogCalls {
       case PG_ENCODING_TO_CHAR -> (Long) present(first) == UTF8 ? "UTF8" : "";
       case PG_TABLESPACE_LOCATION -> "";
       case PG_RELATION_IS_PUBLISHABLE -> false;
-      case PARTITION_ANCESTORS -> List.of();
+      case PARTITION_ANCESTORS -> relation(first).ancestors();
+      case PARTITION_TREE -> relation(first).partitionTree();
+      case PG_PARTITION_ROOT -> relation(first).partitionRoot();
+      case PG_RELATION_IS_UPDATABLE -> relation(first).updatableEvents(isTrue(arguments, 1));
+      case INDEX_POSITION -> relation(first).indexPosition((Long) present(arguments[1]));
+      case ACL_ENTRIES -> AccessLists.entries((List<?>) present(first), objects.principals());
+      case HAS_PARAMETER_PRIVILEGE -> privileges.isSuperuser(privileges.withRole(arguments, 3)[0]);
+      case HAS_SERVER_PRIVILEGE -> {
+        @Nullable Object[] all = privileges.withRole(arguments, 3);
+        yield privileges.onServer(all[0], present(all[1]), (String) present(all[2]));
+      }
+      case PG_CURRENT_WAL_LSN -> logPosition();
+      case PG_LAST_WAL_RECEIVE_LSN -> followedMicros == null ? null : logPosition();
       case PG_GET_STATISTICSOBJDEF_COLUMNS, PG_GET_PARTKEYDEF -> null;
       case KEYWORDS -> EncodingFunctions.keywords();
       case PG_CURRENT_XACT_ID -> transaction.name();
@@ -182,6 +198,20 @@ final class FunctionCalls implements CatalogCalls {
       case PG_IS_IN_RECOVERY -> followedMicros != null;
       case PG_LAST_XACT_REPLAY_TIMESTAMP -> followedMicros;
     };
+  }
+
+  private RelationCalls relation(@Nullable Object name) {
+    return new RelationCalls(
+        objects, names.relation(present(name)) instanceof Relation found ? found.oid() : 0);
+  }
+
+  private byte[] logPosition() {
+    return LogPositionCodec.box(
+        engine.members().stream()
+            .filter(SharedLog.Member::self)
+            .mapToLong(node -> Math.max(0, node.lastIndex()))
+            .findAny()
+            .orElseGet(() -> engine.metrics().walBytes()));
   }
 
   private long ownTemporarySchema() {
@@ -219,6 +249,13 @@ final class FunctionCalls implements CatalogCalls {
     PostgresType reference = reference(arguments[0]);
     String text = (String) present(arguments[1]);
     Long oid = names.find(reference, text);
+    if (oid == null
+        && reference == PostgresType.REGROLE
+        && text.equals(user)
+        && objects.catalog().access().isOpen()) {
+      // Without roles, every user acts as the founder.
+      return objects.principals().oid(Principals.FOUNDER);
+    }
     if (oid == null && !isTrue(arguments, 2)) {
       throw ObjectNames.undefined(reference, text);
     }

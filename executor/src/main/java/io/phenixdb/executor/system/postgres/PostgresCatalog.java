@@ -62,7 +62,24 @@ public final class PostgresCatalog {
           "pg_ts_config_map",
           "pg_ts_dict",
           "pg_ts_parser",
-          "pg_ts_template");
+          "pg_ts_template",
+          "pg_prepared_xacts",
+          "pg_publication_tables",
+          "pg_replication_origin",
+          "pg_replication_origin_status",
+          "pg_replication_slots",
+          "pg_stat_progress_analyze",
+          "pg_stat_progress_vacuum",
+          "pg_stat_replication_slots",
+          "pg_stat_slru",
+          "pg_stat_subscription",
+          "pg_stat_subscription_stats",
+          "pg_stat_sys_indexes",
+          "pg_stat_sys_tables",
+          "pg_stat_user_functions",
+          "pg_stat_wal_receiver",
+          "pg_stats",
+          "pg_subscription_rel");
 
   /** The OID of the extension that the vector types belong to. */
   static final long PGVECTOR_OID = 16_000;
@@ -77,6 +94,7 @@ public final class PostgresCatalog {
   private final StorageEngine engine;
   private final SessionRegistry sessions;
   private final StatementStatistics statements;
+  private final DatabaseCounters counters;
   private final ViewColumns viewColumns;
 
   /** Most recently used first; guarded by itself. */
@@ -94,7 +112,9 @@ public final class PostgresCatalog {
       StorageEngine engine,
       SessionRegistry sessions,
       StatementStatistics statements,
+      DatabaseCounters counters,
       ViewColumns viewColumns) {
+    this.counters = counters;
     this.engine = engine;
     this.sessions = sessions;
     this.statements = statements;
@@ -178,7 +198,9 @@ public final class PostgresCatalog {
 
   private @Nullable Consumer<CatalogRows> changing(
       String table, CatalogObjects objects, SchemaNames schemas, ExecutionContext context) {
-    ServerRows rows = new ServerRows(objects, schemas, context);
+    ServerRows rows = new ServerRows(context);
+    StatisticsRows statistics =
+        new StatisticsRows(engine, sessions, statements, counters, schemas, context);
     return switch (table) {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
@@ -189,9 +211,15 @@ public final class PostgresCatalog {
       case "pg_stat_statements_info" -> new StatementRows(objects, statements, context)::info;
       case "pg_stat_replication" -> new ReplicationRows(engine, context)::replication;
       case "pg_locks" -> new LockRows(sessions, context)::locks;
-      case "pg_stat_user_tables", "pg_stat_all_tables" -> rows::tableStatistics;
-      case "pg_statio_user_tables", "pg_statio_all_tables" -> rows::tableInput;
-      case "pg_stat_user_indexes" -> rows::indexStatistics;
+      case "pg_stat_user_tables", "pg_stat_all_tables" -> statistics::tables;
+      case "pg_statio_user_tables", "pg_statio_all_tables" -> statistics::tableInput;
+      case "pg_stat_user_indexes", "pg_stat_all_indexes" -> statistics::indexes;
+      case "pg_statio_user_indexes", "pg_statio_all_indexes" -> statistics::indexInput;
+      case "pg_stat_database" -> statistics::database;
+      case "pg_stat_database_conflicts" -> statistics::conflicts;
+      case "pg_stat_wal" -> statistics::log;
+      case "pg_stat_bgwriter" -> statistics::backgroundWriter;
+      case "pg_stat_archiver" -> statistics::archiver;
       case "pg_timezone_names" -> rows::timeZones;
       case "pg_user_mapping", "pg_user_mappings" ->
           mappings ->
@@ -249,6 +277,7 @@ public final class PostgresCatalog {
       case "pg_foreign_table" -> new ForeignRows(objects)::tables;
       case "pg_tablespace" -> PostgresCatalog::tablespaces;
       case "pg_extension" -> PostgresCatalog::extensions;
+      case "pg_available_extension_versions" -> PostgresCatalog::extensionVersions;
       case "pg_available_extensions" -> PostgresCatalog::availableExtensions;
       default -> {
         if (!WITHOUT_ROWS.contains(table)) {
@@ -299,6 +328,11 @@ public final class PostgresCatalog {
         PGVECTOR_VERSION,
         "comment",
         "vector data type with indexes for the nearest neighbours");
+  }
+
+  private static void extensionVersions(CatalogRows rows) {
+    rows.add("name", "plpgsql", "version", PLPGSQL_VERSION, "installed", true);
+    rows.add("name", "vector", "version", PGVECTOR_VERSION, "installed", true);
   }
 
   private static void tablespaces(CatalogRows rows) {

@@ -166,4 +166,18 @@ final class PrivilegeCalls {
     AccessControl access = objects.catalog().access();
     return access.isSuperuser(role) || access.withMemberships(role).contains(role(group));
   }
+
+  boolean isSuperuser(@Nullable Object role) {
+    return objects.catalog().access().isSuperuser(role(role));
+  }
+
+  /** Whether a role has a privilege on a foreign server; null where there is none. */
+  @Nullable Boolean onServer(@Nullable Object role, Object server, String privileges) {
+    return objects.catalog().servers().stream()
+        .filter(each -> server.equals(each.name()) || server.equals(ObjectIds.of(each.id())))
+        .findAny()
+        .map(found ->
+            any(role(role), SecuredObject.of(SecuredObject.Kind.SERVER, found.id()), privileges))
+        .orElse(null);
+  }
 }

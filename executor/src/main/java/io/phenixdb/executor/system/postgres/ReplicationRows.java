@@ -1,12 +1,12 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.engine.SharedLog.Member;
 import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
-import java.util.Locale;
 
 /**
  * Rows of pg_stat_replication: at the leader one for each other machine. Places in the log are
@@ -62,7 +62,6 @@ final class ReplicationRows {
   }
 
   private static String place(long index) {
-    long known = Math.max(0, index);
-    return String.format(Locale.ROOT, "%X/%X", known >>> 32, known & 0xFFFF_FFFFL);
+    return LogPositionCodec.text(Math.max(0, index));
   }
 }

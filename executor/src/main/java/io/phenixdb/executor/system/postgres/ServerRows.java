@@ -2,7 +2,6 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.column.type.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,13 +18,9 @@ final class ServerRows {
   private static final int UTF8 = 6;
   static final long DATABASE_OID = 5;
 
-  private final CatalogObjects objects;
-  private final SchemaNames schemas;
   private final ExecutionContext context;
 
-  ServerRows(CatalogObjects objects, SchemaNames schemas, ExecutionContext context) {
-    this.objects = objects;
-    this.schemas = schemas;
+  ServerRows(ExecutionContext context) {
     this.context = context;
   }
 
@@ -76,6 +71,8 @@ final class ServerRows {
           name,
           "setting",
           value,
+          "unit",
+          name.endsWith("_timeout") && type(value).equals("integer") ? "ms" : null,
           "short_desc",
           definition.description(),
           "context",
@@ -95,41 +92,6 @@ final class ServerRows {
     return value.equals("on") || value.equals("off")
         ? "bool"
         : value.matches("-?\\d+") ? "integer" : "string";
-  }
-
-  /** Rows in tables; what nobody counts is NULL. */
-  void tableStatistics(CatalogRows rows) {
-    for (Relation relation : rows.wanted().relations()) {
-      if (relation.table() != null) {
-        rows.add(
-            "relid", relation.oid(),
-            "schemaname", schemas.shown(relation.name().schema()),
-            "relname", relation.name().name(),
-            "n_live_tup", context.transaction().read(relation.table()).estimatedRows());
-      }
-    }
-  }
-
-  void tableInput(CatalogRows rows) {
-    for (Relation relation : rows.wanted().relations()) {
-      if (relation.table() != null) {
-        rows.add(
-            "relid", relation.oid(),
-            "schemaname", schemas.shown(relation.name().schema()),
-            "relname", relation.name().name());
-      }
-    }
-  }
-
-  void indexStatistics(CatalogRows rows) {
-    for (TableIndex index : rows.wanted().indexes()) {
-      rows.add(
-          "relid", ObjectIds.of(index.table().id()),
-          "indexrelid", index.oid(),
-          "schemaname", schemas.shown(index.name().schema()),
-          "relname", index.table().name().name(),
-          "indexrelname", index.name().name());
-    }
   }
 
   void timeZones(CatalogRows rows) {

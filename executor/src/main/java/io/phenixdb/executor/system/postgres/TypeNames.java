@@ -28,6 +28,9 @@ final class TypeNames {
 
   private static final Map<String, PostgresType> BY_SQL_NAME = sqlNames();
 
+  /** Types that tools compare with, although no value here has them. */
+  private static final Map<String, Long> WITHOUT_VALUES = Map.of("xml", 142L, "money", 790L);
+
   private final CatalogObjects objects;
   private final SchemaNames schemas;
 
@@ -95,7 +98,11 @@ final class TypeNames {
     Matcher array = ARRAY.matcher(name);
     if (array.matches()) {
       Long element = find(array.group(1));
-      return element == null ? null : arrayOf(element);
+      return element == null
+              || ObjectIds.relationOf(element) != 0
+              || WITHOUT_VALUES.containsValue(element)
+          ? null
+          : arrayOf(element);
     }
     List<String> parts = ObjectNames.parts(name);
     TypeDefinition type = ObjectNames.find(parts, schemas, objects.catalog()::type);
@@ -108,9 +115,14 @@ final class TypeNames {
             ? PostgresType.named(last)
             : BY_SQL_NAME.get(
                 parts.size() > 1 ? last : name.toLowerCase(Locale.ROOT).replaceAll("\\s+", " "));
-    return known != null
-        ? Long.valueOf(known.oid())
-        : last.startsWith("_") ? find(last.substring(1) + "[]") : null;
+    if (known != null) {
+      return known.oid();
+    }
+    if (ObjectNames.find(parts, schemas, objects::relation) instanceof Relation relation
+        && relation.hasRows()) {
+      return relation.typeOid();
+    }
+    return last.startsWith("_") ? find(last.substring(1) + "[]") : WITHOUT_VALUES.get(last);
   }
 
   private static long arrayOf(long element) {

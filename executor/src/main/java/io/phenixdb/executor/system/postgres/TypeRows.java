@@ -171,7 +171,9 @@ final class TypeRows {
         "typbyval",
         byValue(type),
         "typtype",
-        pseudo ? 'p' : type.category() == 'R' ? 'r' : 'b',
+        pseudo
+            ? 'p'
+            : type.category() != 'R' ? 'b' : type.typeName().endsWith("multirange") ? 'm' : 'r',
         "typcategory",
         type.category(),
         "typispreferred",
@@ -354,7 +356,12 @@ final class TypeRows {
       DataType bound = kind.boundType();
       if (bound != null) {
         rows.add(
-            "rngtypid", PostgresType.oid(DataType.of(kind)), "rngsubtype", PostgresType.oid(bound));
+            "rngtypid",
+            PostgresType.oid(DataType.of(kind)),
+            "rngsubtype",
+            PostgresType.oid(bound),
+            "rngmultitypid",
+            PostgresType.oid(Objects.requireNonNull(kind.multirangeType())));
       }
     }
   }
@@ -570,11 +577,7 @@ final class TypeRows {
 
   /** Whether PostgreSQL has a type from an extension. */
   static boolean isOfExtension(PostgresType type) {
-    return type == PostgresType.VECTOR
-        || type == PostgresType.HALFVEC
-        || type == PostgresType.SPARSEVEC
-        || type == PostgresType.HSTORE
-        || type == PostgresType.CITEXT;
+    return type.oid() > PostgresCatalog.PGVECTOR_OID;
   }
 
   /** Clients look for the types of an extension where its installation puts them. */

@@ -28,6 +28,16 @@ public interface TypeCodec {
       case MACADDR -> new MacAddressCodec();
       case TIMETZ -> new ZonedTimeCodec();
       case INT4RANGE, INT8RANGE, NUMRANGE, DATERANGE, TSRANGE, TSTZRANGE -> new RangeCodec();
+      case INT4MULTIRANGE,
+          INT8MULTIRANGE,
+          NUMMULTIRANGE,
+          DATEMULTIRANGE,
+          TSMULTIRANGE,
+          TSTZMULTIRANGE ->
+          new MultirangeCodec();
+      case LTREE, LQUERY, LTXTQUERY -> new LtreeCodec();
+      case REFCURSOR -> new CursorNameCodec();
+      case PG_LSN -> new LogPositionCodec();
     };
   }
 

@@ -263,7 +263,8 @@ class ModificationTest {
         List.of(POSITIVE),
         List.of(ID),
         columns(List.of(LONG)),
-        NOTES);
+        NOTES,
+        0);
   }
 
   @Test

@@ -45,7 +45,12 @@ final class AggregateBinder {
   private static final Set<String> HYPOTHETICAL =
       Set.of("RANK", "DENSE_RANK", "PERCENT_RANK", "CUME_DIST");
   private static final Set<String> OF_OBJECTS =
-      Set.of("JSON_OBJECT_AGG", "JSONB_OBJECT_AGG", "JSON_OBJECTAGG");
+      Set.of(
+          "JSON_OBJECT_AGG",
+          "JSONB_OBJECT_AGG",
+          "JSON_OBJECT_AGG_STRICT",
+          "JSONB_OBJECT_AGG_STRICT",
+          "JSON_OBJECTAGG");
   private static final Set<String> ORDERED_SET = Set.of("PERCENTILE_CONT", "PERCENTILE_DISC");
   private static final Set<AggregateFunction> ORDER_SENSITIVE =
       Set.of(AggregateFunction.ARRAY_AGG, AggregateFunction.LISTAGG);
@@ -166,8 +171,16 @@ final class AggregateBinder {
     return switch (name) {
       case "COUNT" -> count();
       case "AVG" -> average();
-      case "JSON_AGG", "JSONB_AGG", "JSON_ARRAYAGG" -> json("_ARRAY_OF", 1);
-      case "JSON_OBJECT_AGG", "JSONB_OBJECT_AGG", "JSON_OBJECTAGG" -> json("_OBJECT_OF", 2);
+      case "RANGE_AGG", "RANGE_INTERSECT_AGG" ->
+          binder.call("$" + name, syntax.call(), plain("ARRAY_AGG", arguments));
+      case "JSON_AGG", "JSON_AGG_STRICT", "JSONB_AGG_STRICT", "JSONB_AGG", "JSON_ARRAYAGG" ->
+          json("_ARRAY_OF", 1);
+      case "JSON_OBJECT_AGG",
+          "JSONB_OBJECT_AGG",
+          "JSON_OBJECT_AGG_STRICT",
+          "JSONB_OBJECT_AGG_STRICT",
+          "JSON_OBJECTAGG" ->
+          json("_OBJECT_OF", 2);
       case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, arguments);
       case "MODE" ->
           plain(
@@ -335,7 +348,10 @@ final class AggregateBinder {
         switch (syntax.call().getOperator()) {
           case SqlJsonArrayAggAggFunction array -> array.getNullClause();
           case SqlJsonObjectAggAggFunction object -> object.getNullClause();
-          default -> SqlJsonConstructorNullClause.NULL_ON_NULL;
+          default ->
+              syntax.name().endsWith("_STRICT")
+                  ? SqlJsonConstructorNullClause.ABSENT_ON_NULL
+                  : SqlJsonConstructorNullClause.NULL_ON_NULL;
         };
     List<RexNode> operands = new ArrayList<>();
     arguments.forEach(argument ->

@@ -35,6 +35,12 @@ public record AggregateSyntax(
     @Nullable SqlNode window) {
   private static final Set<String> COMPOSED =
       Set.of(
+          "RANGE_AGG",
+          "RANGE_INTERSECT_AGG",
+          "JSON_AGG_STRICT",
+          "JSONB_AGG_STRICT",
+          "JSON_OBJECT_AGG_STRICT",
+          "JSONB_OBJECT_AGG_STRICT",
           "JSON_AGG",
           "JSONB_AGG",
           "JSON_OBJECT_AGG",

@@ -56,6 +56,9 @@ public final class ColumnReferences {
 
   private static final String TABLE_OID = "tableoid";
 
+  /** The version of a row. Any column of this name comes first, also one of an outer query. */
+  private static final String XMIN = "xmin";
+
   /** A database, a schema and a table. */
   private static final int MAX_QUALIFIER_PARTS = 3;
 
@@ -99,19 +102,23 @@ public final class ColumnReferences {
       return new Column(column.name(), column.constant());
     }
     scope.noteUse(column.value(), name);
-    boolean tupleId =
-        column.name().equals(HiddenColumns.ROW_ID)
-            && name.names.getLast().equals(HiddenColumns.CTID);
-    if (tupleId && isOfForeignTable(column)) {
+    String written = name.names.getLast();
+    if (!column.name().equals(HiddenColumns.ROW_ID)
+        || !(written.equals(HiddenColumns.CTID) || written.equals(XMIN))) {
+      return column;
+    }
+    if (isOfForeignTable(column)) {
       // Its row ids mean nothing to another statement.
       throw StatementErrors.at(
-          name, SqlState.UNDEFINED_COLUMN, "a foreign table has no column ctid");
+          name, SqlState.UNDEFINED_COLUMN, "a foreign table has no column " + written);
     }
-    return tupleId
-        ? new Column(
-            HiddenColumns.CTID,
-            functions.coercion().convert(column.value(), make.types().of(PostgresType.TID, false)))
-        : column;
+    return new Column(
+        written,
+        written.equals(XMIN)
+            ? functions.call(new Call("$ROW_VERSION", List.of(column.value()), name))
+            : functions
+                .coercion()
+                .convert(column.value(), make.types().of(PostgresType.TID, false)));
   }
 
   private boolean isOfForeignTable(Column column) {
@@ -135,6 +142,11 @@ public final class ColumnReferences {
     Source source = scope.source(name.names, name);
     if (source != null) {
       return source.scalar() ? source.columns().getFirst() : new Column(text, wholeRow(source));
+    }
+    if (text.equals(XMIN)
+        && Namespace.find(scope.names().columns(), HiddenColumns.ROW_ID, name)
+            instanceof Column rowId) {
+      return rowId;
     }
     if (text.matches("\\$\\d+")) {
       throw StatementErrors.at(
@@ -199,6 +211,9 @@ public final class ColumnReferences {
               parts.get(length).equals(TABLE_OID)
                   ? tableOid(source)
                   : tierCondition(source, parts.get(length));
+        }
+        if (column == null && parts.get(length).equals(XMIN)) {
+          column = Namespace.find(source.columns(), HiddenColumns.ROW_ID, name);
         }
         if (column == null) {
           throw undefined(name, source.alias() + "." + parts.get(length), source.visible());

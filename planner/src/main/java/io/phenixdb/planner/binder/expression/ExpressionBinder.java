@@ -131,8 +131,7 @@ public final class ExpressionBinder {
     }
     if (call.getOperator() instanceof Preferring preferring) {
       return bind(
-          call.<SqlNode>operand(0),
-          scope.with(scope.names().preferringOthersTo(preferring.alias())));
+          call.<SqlNode>operand(0), scope.with(scope.names().preferring(preferring.preferred())));
     }
     if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
       return collated(bind(call.<SqlNode>operand(0), scope), collation);

@@ -286,7 +286,21 @@ final class Predicates {
   private RexNode regex(SqlCall call, Scope scope) {
     List<RexNode> operands = binder.bind(call.getOperandList(), scope);
     RexNode flags = make.text(call.getKind() == SqlKind.POSIX_REGEX_CASE_INSENSITIVE ? "i" : "");
-    RexNode matches = binder.call("REGEXP_LIKE", call, operands.get(0), operands.get(1), flags);
+    int path =
+        isOf(operands.get(0), DataType.LTREE) || isOf(operands.get(1), DataType.LQUERY) ? 0 : 1;
+    boolean ofPaths =
+        call.getKind() == SqlKind.POSIX_REGEX_CASE_SENSITIVE
+            && (path == 0 || isOf(operands.get(1), DataType.LTREE));
+    RexNode matches =
+        ofPaths
+            ? binder.call("LTQ_REGEX", call, operands.get(path), operands.get(1 - path))
+            : binder.call("REGEXP_LIKE", call, operands.get(0), operands.get(1), flags);
     return ((SqlPosixRegexOperator) call.getOperator()).isNegated() ? make.not(matches) : matches;
+  }
+
+  /** Whether a value has a type or is an array of it. */
+  private static boolean isOf(RexNode value, DataType type) {
+    DataType own = Expressions.typeOf(value);
+    return type.equals(own) || type.equals(own.component());
   }
 }

@@ -19,6 +19,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
@@ -58,7 +60,8 @@ public final class SetFunctions {
           simple("JSONB_PATH_QUERY_TZ", "JSONB_PATH_ELEMENTS_TZ", ""),
           simple("PG_GET_KEYWORDS", "KEYWORDS", "word"),
           simple("PG_LISTENING_CHANNELS", "LISTENING_CHANNELS", ""),
-          simple("PG_PARTITION_ANCESTORS", "PARTITION_ANCESTORS", "relid"),
+          simple("SKEYS", "AKEYS", ""),
+          simple("SVALS", "AVALS", ""),
           simple("REGEXP_MATCHES", "REGEXP_MATCH_ROWS", ""),
           simple("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", ""),
           simple("STRING_TO_TABLE", "STRING_TO_ARRAY", ""));
@@ -73,6 +76,9 @@ public final class SetFunctions {
           "JSON_POPULATE_RECORDSET",
           "JSONB_POPULATE_RECORDSET",
           "_PG_EXPANDARRAY",
+          "ACLEXPLODE",
+          "PG_PARTITION_ANCESTORS",
+          "PG_PARTITION_TREE",
           "PG_OPTIONS_TO_TABLE",
           "TAKE_NOTIFICATIONS");
 
@@ -142,6 +148,22 @@ public final class SetFunctions {
                   List.of(
                       binder.call("ITEM", call.place(), pair, make.integer(1)),
                       binder.call("ITEM", call.place(), pair, make.integer(2))));
+      case "ACLEXPLODE" ->
+          fromTexts(
+              call.renamed("ACL_ENTRIES"),
+              "grantor oid",
+              "grantee oid",
+              "privilege_type text",
+              "is_grantable bool");
+      case "PG_PARTITION_ANCESTORS" ->
+          fromTexts(call.renamed("PARTITION_ANCESTORS"), "relid regclass");
+      case "PG_PARTITION_TREE" ->
+          fromTexts(
+              call.renamed("PARTITION_TREE"),
+              "relid regclass",
+              "parentrelid regclass",
+              "isleaf bool",
+              "level int4");
       case "PG_OPTIONS_TO_TABLE" -> options(call);
       default -> members(call);
     };
@@ -156,6 +178,9 @@ public final class SetFunctions {
           List.of("lexeme", "positions", "weights"),
           entry -> Objects.requireNonNull(binder.rows().fields(entry)));
     }
+    if (typeOf(given).extension() instanceof ExtendedKind kind && kind.rangeType() != null) {
+      return unnest(binder.call("$RANGES", place, given), place);
+    }
     RexNode array =
         typeOf(given).kind() == TypeKind.VECTOR
             ? binder.coercion().convert(given, DataType.array(DataType.REAL))
@@ -167,6 +192,27 @@ public final class SetFunctions {
       throw OverloadResolver.undefined("UNNEST", List.of(given), place, null);
     }
     return new Result(array, List.of("unnest"), List::of);
+  }
+
+  /** Rows that are arrays of texts; each column is given as its name and its type. */
+  private Result fromTexts(Call call, String... columns) {
+    List<List<String>> declared =
+        Stream.of(columns).map(column -> List.of(column.split(" ", 2))).toList();
+    return new Result(
+        binder.functions().call(call),
+        declared.stream().map(List::getFirst).toList(),
+        row ->
+            IntStream.range(0, columns.length)
+                .mapToObj(i ->
+                    binder
+                        .coercion()
+                        .cast(
+                            binder.call("ITEM", call.place(), row, make.integer(i + 1)),
+                            Objects.requireNonNull(
+                                make.types().named(declared.get(i).subList(1, 2))),
+                            false,
+                            call.place()))
+                .toList());
   }
 
   private Result members(Call call) {

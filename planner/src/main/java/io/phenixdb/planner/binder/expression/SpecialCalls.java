@@ -6,14 +6,20 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.ProbabilityCall;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.rewrite.routine.InterpretedCall;
 import io.phenixdb.planner.rewrite.tiering.TierRules;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.QueryMode;
@@ -23,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.avatica.util.TimeUnit;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -31,6 +38,7 @@ import org.apache.calcite.sql.SqlJdbcDataTypeName;
 import org.apache.calcite.sql.SqlJdbcFunctionCall;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.fun.SqlDatetimeSubtractionOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -98,6 +106,7 @@ final class SpecialCalls {
               .checked(
                   binder.functions().call(new Call(CallBinder.nameOf(call), arguments(call), call)),
                   0);
+      case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
       case "HYBRID_RANK" ->
           throw StatementErrors.at(
               call,
@@ -110,6 +119,27 @@ final class SpecialCalls {
 
   private List<RexNode> arguments(SqlCall call) {
     return binder.bind(call.getOperandList(), scope);
+  }
+
+  private RexNode inputIsValid(SqlCall call) {
+    List<RexNode> given = arguments(call);
+    PlanningContext context = binder.relations().context();
+    SqlTypeNameSpec name =
+        Untyped.textOf(given.get(1)) instanceof String text
+            ? StoredSql.type(text).getTypeNameSpec()
+            : null;
+    RelDataType type =
+        name == null || DomainValue.domainId(name, context) != 0
+            ? null
+            : TypeResolver.resolve(name, make, context);
+    if (type == null || type instanceof ReferenceSqlType) {
+      throw StatementErrors.unsupported(
+          call,
+          "pg_input_is_valid needs a string literal that names a type other than a domain or an object identifier",
+          null);
+    }
+    return binder.call(
+        "$INPUT_IS_VALID", call, given.getFirst(), make.nullOf(TypeMapping.dataType(type)));
   }
 
   private RexNode bigint(long value) {

@@ -165,13 +165,7 @@ public final class TypeResolver {
     return switch (type) {
       case "macaddr8", "xml" -> "use VARCHAR";
       case "money" -> "use NUMERIC(19, 2)";
-      case "int4multirange",
-          "int8multirange",
-          "nummultirange",
-          "datemultirange",
-          "tsmultirange",
-          "tstzmultirange" ->
-          "use an array of ranges";
+
       case "ts_rewrite" -> "combine queries with ||, && and !!";
       case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
       default -> null;

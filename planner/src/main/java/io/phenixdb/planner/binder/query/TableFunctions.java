@@ -4,6 +4,7 @@ import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.WindowBinder;
 import io.phenixdb.planner.binder.macro.TableNames;
 import io.phenixdb.planner.binder.scope.Algebra;
@@ -19,12 +20,15 @@ import io.phenixdb.planner.binder.time.Forecasts;
 import io.phenixdb.planner.binder.time.TimeWindows;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.rewrite.graph.TableOperator;
+import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,7 +95,7 @@ final class TableFunctions {
 
   /** The columns of a function with the names and types that the query declares. */
   private FromBinder.Bound withColumns(SqlCall item) {
-    FromBinder.Bound function = bind(item.operand(0));
+    FromBinder.Bound function = records(item);
     List<Column> given = function.names().columns();
     List<RecordColumns.Column> declared = RecordColumns.columns(item);
     if (function.names().sources().getFirst().scalar()) {
@@ -114,6 +118,38 @@ final class TableFunctions {
             .mapToObj(i -> binder.cast(given.get(i).value(), declared.get(i).type()))
             .toList();
     return rows(RecordColumns.alias(item).getSimple(), function.rows(), values, names);
+  }
+
+  /**
+   * The function before a column definition list. An interpreted one takes its columns from the
+   * list.
+   */
+  private FromBinder.Bound records(SqlCall item) {
+    SqlCall call = item.<SqlCall>operand(0).operand(0);
+    if (binder.userFunctions().find(call, scope) instanceof FunctionDefinition own
+        && !InterpretedCalls.isInlined(own)) {
+      RowType type =
+          RowType.of(
+              RecordColumns.columns(item).stream()
+                  .map(column ->
+                      new RowType.Field(
+                          column.name().getSimple(),
+                          TypeMapping.dataType(
+                              TypeResolver.resolve(
+                                  column.type().getTypeNameSpec(),
+                                  binder.make(),
+                                  binder.relations().context()))))
+                  .toList());
+      if (binder.relations().interpreted().records(own, call, type) instanceof SqlNode array) {
+        Relation rows = algebra.relation(algebra.unnest(List.of(binder.bind(array, scope)), false));
+        return rows(
+            "",
+            rows,
+            Objects.requireNonNull(binder.rows().fields(rows.column(0))),
+            Rows.names(rows.column(0)));
+      }
+    }
+    return bind(item.operand(0));
   }
 
   /** ROWS FROM: a full join of the functions by the numbers of their rows. */

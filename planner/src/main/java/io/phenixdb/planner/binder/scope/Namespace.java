@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -84,13 +85,13 @@ public record Namespace(List<Source> sources, List<Column> columns) {
             column.value() instanceof RexInputRef reference && ids.get(reference.getIndex()));
   }
 
-  /** The same names, but unqualified ones do not find a column of one item that another has too. */
-  public Namespace preferringOthersTo(String alias) {
+  /** The same names, but unqualified ones find the columns of the items with some aliases first. */
+  public Namespace preferring(Predicate<String> aliases) {
     Map<Boolean, List<Column>> ofItem =
         sources.stream()
             .collect(
                 Collectors.partitioningBy(
-                    source -> source.alias().equals(alias),
+                    source -> !aliases.test(source.alias()),
                     Collectors.flatMapping(
                         source -> source.columns().stream(), Collectors.toList())));
     Set<String> others =

@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.value;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.NextValueOperator;
@@ -22,6 +23,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,16 @@ public final class CatalogForms {
 
   static void addTo(Map<String, Form> forms) {
     forms.put("NEXTVAL", Form.of(1, (functions, call) -> nextValue(functions, name(call))));
+    forms.put(
+        "PG_PARTITION_ROOT",
+        (functions, call) ->
+            functions
+                .coercion()
+                .convert(
+                    functions.declared(call),
+                    functions.make().types().of(PostgresType.REGCLASS, true)));
+    forms.put("_PG_TRUETYPID", belowDomain("atttypid", "typbasetype"));
+    forms.put("_PG_TRUETYPMOD", belowDomain("atttypmod", "typtypmod"));
     forms.put("CURRVAL", CatalogForms::ofSequence);
     forms.put("SETVAL", CatalogForms::ofSequence);
     forms.put("PG_GET_SERIAL_SEQUENCE", Form.of(2, CatalogForms::serialSequence));
@@ -64,6 +76,30 @@ public final class CatalogForms {
                         call.place());
               }));
     }
+  }
+
+  /**
+   * Takes a row of pg_attribute and one of pg_type; gives a field of the latter if it is a domain.
+   */
+  private static Form belowDomain(String ofColumn, String ofDomain) {
+    return Form.of(
+        2,
+        (functions, call) -> {
+          Rows rows = new Rows(functions.coercion());
+          Expressions make = functions.make();
+          RexNode isDomain =
+              new Comparisons(functions.coercion())
+                  .compare(
+                      SqlKind.EQUALS,
+                      rows.field(call.get(1), "typtype", call.place()),
+                      make.text("d"),
+                      call.place());
+          return functions.call(
+              call.to(
+                  "COALESCE",
+                  make.when(isDomain, rows.field(call.get(1), ofDomain, call.place())),
+                  rows.field(call.get(0), ofColumn, call.place())));
+        });
   }
 
   /** {@code NEXT VALUE FOR name}. */

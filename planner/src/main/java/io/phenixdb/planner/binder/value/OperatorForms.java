@@ -107,6 +107,10 @@ final class OperatorForms {
   }
 
   private static RexNode arithmetic(Functions functions, Call call, ArithmeticOperator operator) {
+    if (operator == ArithmeticOperator.SUBTRACT
+        && (call.type(0).is(ExtendedKind.PG_LSN) || call.type(1).is(ExtendedKind.PG_LSN))) {
+      return functions.call(call.renamed("PG_WAL_LSN_DIFF"));
+    }
     List<RexNode> operands = functions.arithmetic().typed(operator, call.get(0), call.get(1));
     if (operands.stream().allMatch(operand -> Untyped.of(operand) != null)) {
       if (functions.coercion().dialect().isPostgres()
@@ -148,6 +152,18 @@ final class OperatorForms {
             ? functions.call(call.renamed(side == 0 ? "ARRAY_APPEND" : "ARRAY_PREPEND"))
             : untyped ? functions.call(call.renamed("ARRAY_CAT")) : null;
       }
+    }
+    if (call.type(0).is(ExtendedKind.LTREE) || call.type(1).is(ExtendedKind.LTREE)) {
+      return functions.call(
+          new Call(
+              "LTREE_ADDLTREE",
+              call.arguments().stream()
+                  .map(side ->
+                      Casts.isText(typeOf(side))
+                          ? functions.coercion().convert(side, DataType.LTREE)
+                          : side)
+                  .toList(),
+              call.place()));
     }
     List<Overload<ScalarFunction>> ofScalars =
         Registry.SCALARS.named("||").stream()

@@ -112,7 +112,12 @@ final class ValueForms {
     }
     forms.put("AGE", ValueForms::age);
     for (ExtendedKind kind :
-        List.of(ExtendedKind.INET, ExtendedKind.CIDR, ExtendedKind.MACADDR, ExtendedKind.CITEXT)) {
+        List.of(
+            ExtendedKind.INET,
+            ExtendedKind.CIDR,
+            ExtendedKind.MACADDR,
+            ExtendedKind.CITEXT,
+            ExtendedKind.PG_LSN)) {
       forms.put(
           kind.name(),
           Form.of(

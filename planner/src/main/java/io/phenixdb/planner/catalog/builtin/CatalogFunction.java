@@ -88,8 +88,38 @@ public enum CatalogFunction implements ScalarFunction {
   PG_ENCODING_TO_CHAR(about(takes(INTEGER), VARCHAR)),
   PG_TABLESPACE_LOCATION(about(takes(ANY), VARCHAR)),
   PG_RELATION_IS_PUBLISHABLE(about(takes(ANY), BOOLEAN)),
-  /** The OIDs of the tables that a table is a partition of, as an array: there are none. */
-  PARTITION_ANCESTORS(about(takes(ANY), DataType.array(BIGINT)).hidden()),
+  /** These give the rows of a set-returning function, each as an array of texts. */
+  PARTITION_ANCESTORS(about(takes(ANY), DataType.array(TEXTS)).hidden()),
+  PARTITION_TREE(about(takes(ANY), DataType.array(TEXTS)).hidden()),
+  ACL_ENTRIES(about(takes(TEXTS), DataType.array(TEXTS)).hidden()),
+  PG_PARTITION_ROOT(about(takes(ANY), BIGINT)),
+  /**
+   * Arguments: a relation, whether triggers count; 4 for UPDATE, plus 8 for INSERT, plus 16 for
+   * DELETE.
+   */
+  PG_RELATION_IS_UPDATABLE(about(takes(ANY, BOOLEAN), INTEGER)),
+  /**
+   * Arguments: an index, the number of a column of its table; the position in the index, from 1.
+   */
+  INDEX_POSITION(about(takes(ANY, INTEGER), INTEGER).named("_PG_INDEX_POSITION")),
+  /** Arguments: [a role,] a setting, SET or ALTER SYSTEM. Neither can be granted. */
+  HAS_PARAMETER_PRIVILEGE(
+      about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)
+          .named(
+              "HAS_PARAMETER_PRIVILEGE",
+              "HAS_TABLESPACE_PRIVILEGE",
+              "HAS_FOREIGN_DATA_WRAPPER_PRIVILEGE")),
+  HAS_SERVER_PRIVILEGE(about(takes(ANY, ANY, VARCHAR).requiring(2), BOOLEAN)),
+  /**
+   * The end of this node's log: an entry's number in a cluster, else the bytes written since the
+   * start.
+   */
+  PG_CURRENT_WAL_LSN(
+      about(takes(), DataType.PG_LSN)
+          .named("PG_CURRENT_WAL_LSN", "PG_CURRENT_WAL_INSERT_LSN", "PG_CURRENT_WAL_FLUSH_LSN")),
+  /** The same on a follower; NULL elsewhere. */
+  PG_LAST_WAL_RECEIVE_LSN(
+      about(takes(), DataType.PG_LSN).named("PG_LAST_WAL_RECEIVE_LSN", "PG_LAST_WAL_REPLAY_LSN")),
   PG_GET_STATISTICSOBJDEF_COLUMNS(about(takes(ANY), VARCHAR)),
   /** What a table is partitioned by: none is. */
   PG_GET_PARTKEYDEF(about(takes(ANY), VARCHAR)),

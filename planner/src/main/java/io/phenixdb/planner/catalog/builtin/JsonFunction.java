@@ -133,7 +133,8 @@ public enum JsonFunction implements ScalarFunction {
                   .optional("create_if_missing", true)
                   .optional("null_value_treatment", "use_json_null"))),
   /** Without members that are null, at any depth. */
-  JSON_STRIP_NULLS(takes(JSON).gives(JSON).named("JSON_STRIP_NULLS", "JSONB_STRIP_NULLS")),
+  JSON_STRIP_NULLS(
+      takes(JSON, BOOLEAN).requiring(1).gives(JSON).named("JSON_STRIP_NULLS", "JSONB_STRIP_NULLS")),
   /** As text in lines. */
   JSON_PRETTY(takes(JSONB).gives(VARCHAR).named("JSONB_PRETTY")),
   /** The terms of a value in an inverted index. Only plans call it. */

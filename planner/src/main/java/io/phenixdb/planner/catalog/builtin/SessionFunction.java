@@ -66,7 +66,7 @@ public enum SessionFunction implements ScalarFunction {
   NOTIFICATIONS_TAKEN(
       takes(BIGINT).gives(DataType.array(DataType.JSON)).varying(Stability.EFFECT).hidden()),
   /** A random UUID (version 4). */
-  GEN_RANDOM_UUID(takes().gives(UUID).varying(Stability.CALL)),
+  GEN_RANDOM_UUID(takes().gives(UUID).named("GEN_RANDOM_UUID", "UUIDV4").varying(Stability.CALL)),
   /** A UUID that begins with the time (version 7), so that keys made one after another are near. */
   UUIDV7(takes().gives(UUID).varying(Stability.CALL)),
   /**

@@ -77,7 +77,18 @@ public enum PostgresType {
   TSRANGE(3908, 3909, -1, 'R', "tsrange", DataType.of(ExtendedKind.TSRANGE)),
   TSTZRANGE(3910, 3911, -1, 'R', "tstzrange", DataType.of(ExtendedKind.TSTZRANGE)),
   DATERANGE(3912, 3913, -1, 'R', "daterange", DataType.of(ExtendedKind.DATERANGE)),
-  INT8RANGE(3926, 3927, -1, 'R', "int8range", DataType.of(ExtendedKind.INT8RANGE));
+  INT8RANGE(3926, 3927, -1, 'R', "int8range", DataType.of(ExtendedKind.INT8RANGE)),
+  INT4MULTIRANGE(4451, 6150, -1, 'R', "int4multirange", DataType.of(ExtendedKind.INT4MULTIRANGE)),
+  INT8MULTIRANGE(4536, 6157, -1, 'R', "int8multirange", DataType.of(ExtendedKind.INT8MULTIRANGE)),
+  NUMMULTIRANGE(4532, 6151, -1, 'R', "nummultirange", DataType.of(ExtendedKind.NUMMULTIRANGE)),
+  DATEMULTIRANGE(4535, 6155, -1, 'R', "datemultirange", DataType.of(ExtendedKind.DATEMULTIRANGE)),
+  TSMULTIRANGE(4533, 6152, -1, 'R', "tsmultirange", DataType.of(ExtendedKind.TSMULTIRANGE)),
+  TSTZMULTIRANGE(4534, 6153, -1, 'R', "tstzmultirange", DataType.of(ExtendedKind.TSTZMULTIRANGE)),
+  LTREE(16011, 16012, -1, 'U', "ltree", DataType.LTREE),
+  LQUERY(16013, 16014, -1, 'U', "lquery", DataType.LQUERY),
+  LTXTQUERY(16015, 16016, -1, 'U', "ltxtquery", DataType.LTXTQUERY),
+  REFCURSOR(1790, 2201, -1, 'U', "refcursor", DataType.REFCURSOR),
+  PG_LSN(3220, 3221, 8, 'U', "pg_lsn", DataType.PG_LSN);
 
   /** The modifier of a type without parameters. */
   public static final int NO_MODIFIER = -1;
@@ -230,6 +241,17 @@ public enum PostgresType {
       case BIT, VARBIT, VECTOR, HALFVEC, SPARSEVEC -> sqlName + "(" + modifier + ")";
       default -> sqlName;
     };
+  }
+
+  /** The most characters or bits that a modifier allows; null without a limit. */
+  public @Nullable Integer maxLength(int modifier) {
+    return modifier < 0
+        ? null
+        : switch (this) {
+          case BPCHAR, VARCHAR -> modifier - HEADER;
+          case BIT, VARBIT -> modifier;
+          default -> null;
+        };
   }
 
   /** Its name in pg_type. */

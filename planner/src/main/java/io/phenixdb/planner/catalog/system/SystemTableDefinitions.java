@@ -63,6 +63,7 @@ public final class SystemTableDefinitions {
     tables.addAll(PostgresObjectTables.tables());
     tables.addAll(PostgresSharedTables.tables());
     tables.addAll(PostgresOperatorTables.tables());
+    tables.addAll(PostgresMonitoringTables.tables());
     for (SystemTable table : tables) {
       SystemTable known = table.oid() == 0 ? table.withOid(FIRST_OID + byName.size()) : table;
       byName.put(new QualifiedName(table.schema(), table.name()), known);

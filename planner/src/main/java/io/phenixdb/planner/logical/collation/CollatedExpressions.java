@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
@@ -166,6 +167,8 @@ final class CollatedExpressions extends RexShuttle {
                 overKeys(call, operands.subList(0, 2), Derivation::forOrder);
             case ArrayFunction.ARRAY_POSITION, ArrayFunction.ARRAY_POSITIONS ->
                 overKeys(call, operands.subList(0, 2), Derivation::forEquality);
+            case LibraryFunction function when function.sortsFirstArgument() ->
+                overKeys(call, operands.subList(0, 1), Derivation::forOrder);
             case InterpretedFunction function ->
                 keys.call(
                     function.under(ofTexts(derivations(operands)).collation()),

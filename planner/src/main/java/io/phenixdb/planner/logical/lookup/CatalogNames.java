@@ -94,6 +94,19 @@ public final class CatalogNames {
     return SYSTEM_SCHEMAS.contains(name) && !catalog.hasSchema(name);
   }
 
+  /** The base tables of some names. A partition stands for its whole table. */
+  public List<TableDefinition> wholeTables(List<SqlNode> names) {
+    return names.stream()
+        .map(SqlIdentifier.class::cast)
+        .map(name ->
+            findTable(name) == null
+                    && find(name, catalog::view) instanceof ViewDefinition view
+                    && catalog.partitioned(view.id()) instanceof TableDefinition whole
+                ? whole
+                : table(name))
+        .toList();
+  }
+
   /** The base table of a name; 42P01 where there is none. */
   public TableDefinition table(SqlIdentifier name) {
     TableDefinition table = findTable(name);

@@ -58,6 +58,9 @@ final class ExtendedCasts {
 
   /** The context that a conversion needs; null if there is no such conversion. */
   static @Nullable CastContext context(DataType from, DataType to) {
+    if (to.extension() != null && from.equals(to.extension().rangeType())) {
+      return CastContext.EXPLICIT;
+    }
     for (Row row : ROWS) {
       if (row.from().test(from) && row.to().test(to)) {
         return row.context();
@@ -70,6 +73,8 @@ final class ExtendedCasts {
   static CastContext ofText(ExtendedKind kind, boolean read) {
     return switch (kind) {
       case NUMERIC, INTERVAL -> CastContext.LENIENT;
+      // The positions in pg_stat_replication are texts.
+      case PG_LSN -> read ? CastContext.LENIENT : CastContext.ASSIGNMENT;
       case TSVECTOR, TSQUERY, CITEXT -> read ? CastContext.ASSIGNMENT : CastContext.IMPLICIT;
       default -> CastContext.ASSIGNMENT;
     };

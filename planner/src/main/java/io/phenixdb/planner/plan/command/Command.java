@@ -367,8 +367,8 @@ public sealed interface Command extends PlannedStatement {
     }
   }
 
-  /** ANALYZE; null means all tables. */
-  record Analyze(@Nullable TableDefinition table) implements Command {}
+  /** ANALYZE; an empty list means all tables. */
+  record Analyze(List<TableDefinition> tables) implements Command {}
 
   /** ANALYZE COMPRESSION: one row a column. */
   record AnalyzeCompression(TableDefinition table) implements Command {}

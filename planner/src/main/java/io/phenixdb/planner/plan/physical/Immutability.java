@@ -2,6 +2,7 @@ package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.parser.datetime.DatetimeParser;
 import io.phenixdb.parser.routine.Body;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
@@ -98,7 +99,11 @@ public final class Immutability {
       // Its zone is an argument, or UTC.
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
       // These use no zone.
-      case DatetimeFunction.DATE_BIN, DatetimeFunction.ISFINITE -> true;
+      case ArrayFunction.ARRAY,
+          ArrayFunction.ARRAY_ELEMENT,
+          DatetimeFunction.DATE_BIN,
+          DatetimeFunction.ISFINITE ->
+          true;
 
       default -> call.function().isSteadyFor(Stability.IMMUTABLE) && !zoned;
     };

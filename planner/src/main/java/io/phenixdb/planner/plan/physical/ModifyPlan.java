@@ -282,6 +282,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       List<Check> checks,
       List<Expression> returning,
       List<PlanColumn> columns,
-      PlanNotes notes)
+      PlanNotes notes,
+      @NotSent long partitionId)
       implements OfTable {}
 }

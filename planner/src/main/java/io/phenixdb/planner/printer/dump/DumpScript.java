@@ -33,6 +33,7 @@ import io.phenixdb.storage.catalog.StoredTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -324,6 +325,18 @@ public final class DumpScript {
           .filter(trigger -> trigger.traits().disabled())
           .forEach(trigger ->
               add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
+      for (TriggerDefinition trigger : catalog.triggersOf(table.id())) {
+        for (long id : trigger.disabledPartitions()) {
+          if (catalog.view(id) instanceof ViewDefinition partition
+              && table.equals(catalog.partitioned(id))) {
+            add(
+                "ALTER TABLE "
+                    + ObjectText.name(partition.name())
+                    + " DISABLE TRIGGER "
+                    + Identifiers.text(trigger.name()));
+          }
+        }
+      }
       statements.tiering().forEach(statement -> add(table, statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(

@@ -3,14 +3,17 @@ package io.phenixdb.planner.rewrite.routine;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A planned statement of a routine.
  *
  * @param bindings where the value of each parameter comes from; the plan holds as long as these
  *     variables have the same types
+ * @param tables the transition tables, which must keep their types too
  */
-public record EmbeddedPlan(PlannedStatement statement, List<Binding> bindings) {
+public record EmbeddedPlan(
+    PlannedStatement statement, List<Binding> bindings, Map<String, DeclaredType.Row> tables) {
   public EmbeddedPlan {
     bindings = List.copyOf(bindings);
   }

@@ -16,6 +16,7 @@ import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,13 @@ public final class InterpretedCalls {
     return FunctionOperator.call("unnest", call.getParserPosition(), List.of(values));
   }
 
+  /** The records of a call as an array of a row type; null if the function declares its columns. */
+  public @Nullable SqlNode records(FunctionDefinition function, SqlCall call, RowType type) {
+    return result(function, call).equals(DeclaredType.Row.RECORD)
+        ? call(function, InterpretedFunction.Shape.VALUES, DataType.array(DataType.of(type)), call)
+        : null;
+  }
+
   /** The rows of a call in FROM, as a query. */
   public SqlNode rows(FunctionDefinition function, SqlCall call) {
     String name = function.name().name();
@@ -128,10 +136,11 @@ public final class InterpretedCalls {
           case DeclaredType.Row row -> row.fields();
         };
     if (fields.isEmpty()) {
-      throw StatementErrors.unsupported(
+      throw StatementErrors.at(
           call,
-          name + " returns records whose columns it does not declare",
-          "write RETURNS TABLE (name type, ...)");
+          SqlState.SYNTAX_ERROR,
+          name + " returns records, so it needs a column definition list",
+          "write " + name + "(...) AS t (a INT, b TEXT)");
     }
     List<SqlNode> items = new ArrayList<>();
     for (DeclaredType.Field field : fields) {
@@ -189,7 +198,10 @@ public final class InterpretedCalls {
     List<SqlNode> given =
         Overloads.arguments(function, call, sql -> StoredExpression.defaultOf(function, sql));
     return IntStream.range(0, given.size())
-        .mapToObj(i -> Trees.cast(given.get(i), types.scalar(function.inputs().get(i).type())))
+        .mapToObj(i ->
+            RoutineTypes.isRecord(function.inputs().get(i).type())
+                ? given.get(i)
+                : Trees.cast(given.get(i), types.scalar(function.inputs().get(i).type())))
         .toList();
   }
 }

@@ -2,6 +2,9 @@ package io.phenixdb.planner.rewrite.routine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.planner.logical.type.CastContext;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -97,6 +100,9 @@ public final class Overloads {
               .toList();
       if (given.isEmpty()) {
         arguments.add(defaults.apply(requireNonNull(parameter.defaultSql())));
+      } else if (parameter.mode() == FunctionDefinition.Mode.VARIADIC
+          && Variadic.is(given.getFirst())) {
+        arguments.add(((SqlCall) given.getFirst()).operand(0));
       } else if (parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
         arguments.add(
             SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
@@ -122,7 +128,8 @@ public final class Overloads {
     for (int i = 0; i < positions.length; i++) {
       Parameter parameter = function.inputs().get(positions[i]);
       if (parameter.mode() != FunctionDefinition.Mode.VARIADIC
-          && !Polymorphism.is(parameter.type())) {
+          && !Polymorphism.is(parameter.type())
+          && !RoutineTypes.isRecord(parameter.type())) {
         DataType wanted = types.scalar(parameter.type());
         // A cast to another extended type may keep the type of its operand.
         if ((wanted.kind() != TypeKind.EXTENDED || wanted.isNumeric())
@@ -175,10 +182,25 @@ public final class Overloads {
     int cost = 0;
     for (int i = 0; i < positions.length; i++) {
       Parameter parameter = function.inputs().get(positions[i]);
+      if (Variadic.is(call.operand(i))) {
+        cost += parameter.mode() == FunctionDefinition.Mode.VARIADIC ? 0 : NO_MATCH;
+        continue;
+      }
       if (Polymorphism.is(parameter.type())) {
         DataType given = typeOf.apply(value(call.operand(i)));
-        boolean needsArray = parameter.mode() == null && Polymorphism.isArray(parameter.type());
-        cost += needsArray && given != null && given.component() == null ? NO_MATCH : POLYMORPHIC;
+        cost +=
+            parameter.mode() == null
+                    && given != null
+                    && Polymorphism.elementOf(parameter.type(), given) == null
+                ? NO_MATCH
+                : POLYMORPHIC;
+        continue;
+      }
+      if (RoutineTypes.isRecord(parameter.type())) {
+        cost +=
+            typeOf.apply(value(call.operand(i))) instanceof DataType given && given.row() == null
+                ? NO_MATCH
+                : POLYMORPHIC;
         continue;
       }
       DataType wanted = types.scalar(parameter.type());
@@ -201,7 +223,12 @@ public final class Overloads {
     }
     if (given.kind() == wanted.kind()) {
       boolean distinct = given.kind() == TypeKind.ENUM || given.kind() == TypeKind.JSON;
-      return distinct && !given.equals(wanted) ? NO_MATCH : 0;
+      return distinct && !given.equals(wanted)
+          ? NO_MATCH
+          : given.extension() == wanted.extension() ? 0 : 2;
+    }
+    if (wanted.extension() != null && Casts.context(given, wanted) == CastContext.IMPLICIT) {
+      return 3;
     }
     for (List<TypeKind> widening :
         List.of(

@@ -5,13 +5,17 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
@@ -25,13 +29,18 @@ import org.jspecify.annotations.Nullable;
 public final class Polymorphism {
 
   private static final Map<String, Long> OIDS =
-      Map.of(
-          "anyelement", 2283L,
-          "anyarray", 2277L,
-          "anynonarray", 2776L,
-          "anycompatible", 5077L,
-          "anycompatiblearray", 5078L,
-          "anycompatiblenonarray", 5079L);
+      Map.ofEntries(
+          Map.entry("anyelement", 2283L),
+          Map.entry("anyarray", 2277L),
+          Map.entry("anynonarray", 2776L),
+          Map.entry("anyenum", 3500L),
+          Map.entry("anyrange", 3831L),
+          Map.entry("anymultirange", 4537L),
+          Map.entry("anycompatible", 5077L),
+          Map.entry("anycompatiblearray", 5078L),
+          Map.entry("anycompatiblenonarray", 5079L),
+          Map.entry("anycompatiblerange", 5080L),
+          Map.entry("anycompatiblemultirange", 4538L));
 
   private Polymorphism() {}
 
@@ -48,6 +57,42 @@ public final class Polymorphism {
   /** Whether a polymorphic type stands for arrays. */
   public static boolean isArray(String type) {
     return type.equalsIgnoreCase("anyarray") || type.equalsIgnoreCase("anycompatiblearray");
+  }
+
+  private static boolean isRange(String type) {
+    return type.toLowerCase(Locale.ROOT).endsWith("range");
+  }
+
+  /**
+   * The range or multirange types that a polymorphic one stands for, by the types of their bounds.
+   */
+  private static Map<DataType, DataType> ranges(String declared) {
+    boolean multiple = declared.toLowerCase(Locale.ROOT).endsWith("multirange");
+    return Arrays.stream(ExtendedKind.values())
+        .filter(kind -> kind.boundType() != null)
+        .collect(
+            Collectors.toMap(
+                kind -> Objects.requireNonNull(kind.boundType()),
+                kind ->
+                    multiple ? Objects.requireNonNull(kind.multirangeType()) : DataType.of(kind)));
+  }
+
+  /**
+   * What a polymorphic type makes of an argument's type: its elements, its bounds or itself; null
+   * if it does not fit.
+   */
+  static @Nullable DataType elementOf(String declared, DataType given) {
+    if (isRange(declared)) {
+      return ranges(declared).entrySet().stream()
+          .filter(each -> each.getValue().equals(given))
+          .map(Map.Entry::getKey)
+          .findAny()
+          .orElse(null);
+    }
+    if (declared.equalsIgnoreCase("anyenum") && given.enumeration() == null) {
+      return null;
+    }
+    return isArray(declared) ? given.component() : given;
   }
 
   private static boolean isCompatible(String type) {
@@ -68,7 +113,9 @@ public final class Polymorphism {
         .allMatch(result ->
             function.inputs().stream()
                 .anyMatch(input ->
-                    is(input.type()) && isCompatible(input.type()) == isCompatible(result)));
+                    is(input.type())
+                        && isCompatible(input.type()) == isCompatible(result)
+                        && (isRange(input.type()) || !isRange(result))));
   }
 
   /**
@@ -98,6 +145,9 @@ public final class Polymorphism {
         return declared;
       }
       DataType element = elements.get(isCompatible(declared));
+      if (isRange(declared)) {
+        element = ranges(declared).get(element);
+      }
       if (element == null) {
         throw mismatch(call, "no argument decides the type " + declared + "; cast one");
       }
@@ -107,7 +157,7 @@ public final class Polymorphism {
 
   /** Lengths and precisions are not part of a parameter's type. */
   private static DataType element(String declared, DataType given, SqlCall call) {
-    DataType element = isArray(declared) ? given.component() : given;
+    DataType element = elementOf(declared, given);
     if (element == null
         || (element.component() != null
             && declared.toLowerCase(Locale.ROOT).endsWith("nonarray"))) {

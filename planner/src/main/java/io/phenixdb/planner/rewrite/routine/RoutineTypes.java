@@ -90,6 +90,11 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
     return queries.type(StoredSql.type(text));
   }
 
+  /** Whether the text of a type is {@code record}, which takes any row. */
+  public static boolean isRecord(String text) {
+    return text.equalsIgnoreCase(FunctionDefinition.RECORD);
+  }
+
   /** The type of a parameter; 0A000 for a record. */
   public DataType scalar(String text) {
     DeclaredType type = of(text);
@@ -100,7 +105,7 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
     }
     throw new DatabaseException(
         SqlState.FEATURE_NOT_SUPPORTED,
-        "parameters of type record are not supported; name a composite type");
+        "only an input parameter of PL/pgSQL can have type record; name a composite type");
   }
 
   /** What a function returns: one value, or a row of its output parameters or its result type. */

@@ -6,6 +6,7 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -109,7 +110,13 @@ public final class RowVariables extends SqlShuttle {
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
     SqlParserPos position = call.getParserPosition();
-    if (call.getKind() == SqlKind.ROW || call.getOperator() instanceof Fields) {
+    if (call.getOperator() instanceof Fields row) {
+      // The cast keeps the names of the fields.
+      return Trees.cast(
+          SqlStdOperatorTable.ROW.createCall(position, call.getOperandList()),
+          DataType.of(row.type.asValue()));
+    }
+    if (call.getKind() == SqlKind.ROW) {
       return SqlStdOperatorTable.ROW.createCall(position, spread(call.getOperandList()));
     }
     Fields fields = call.operandCount() == 0 ? null : fieldsOf(call.getOperandList().getFirst());

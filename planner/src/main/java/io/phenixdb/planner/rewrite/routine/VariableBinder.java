@@ -10,6 +10,7 @@ import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -52,13 +53,25 @@ public final class VariableBinder {
         PhenixParser.parseReplacing(
             sql,
             leaf ->
-                leaf instanceof SqlIdentifier name && !columns.contains(name) ? value(name) : leaf);
+                leaf instanceof SqlIdentifier name
+                        && !columns.contains(name)
+                        && !isColumnBesideCursor(name, plain)
+                    ? value(name)
+                    : leaf);
     return wholeRows ? new RowVariables().in(bound) : bound;
   }
 
   /** The variables of the parameters, in order. */
   public List<EmbeddedPlan.Binding> bindings() {
     return bindings;
+  }
+
+  /** A cursor hides no column of its name. */
+  private boolean isColumnBesideCursor(SqlIdentifier name, SqlNode statement) {
+    return name.isSimple()
+        && variables.typeOf(name.names) instanceof DeclaredType.Scalar scalar
+        && scalar.type().equals(DataType.REFCURSOR)
+        && new ColumnNames(statement, context, true).contains(name);
   }
 
   private SqlNode value(SqlIdentifier name) {

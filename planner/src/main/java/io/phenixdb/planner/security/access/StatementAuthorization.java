@@ -183,12 +183,10 @@ public final class StatementAuthorization {
       case Command.RestoreDatabase ignored -> check.requireExternalAccess("restore a database");
       case Command.AlterSystem ignored -> check.requireSuperuser("change settings of the system");
       case Command.Analyze analyze -> {
-        TableDefinition table = analyze.table();
-        if (table == null) {
+        if (analyze.tables().isEmpty()) {
           check.requireSuperuser("analyze all tables");
-        } else {
-          owner(table);
         }
+        analyze.tables().forEach(this::owner);
       }
       case Command.AnalyzeCompression analyze -> owner(analyze.table());
       case Command.LockTables lock ->

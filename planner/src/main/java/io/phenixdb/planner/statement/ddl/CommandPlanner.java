@@ -190,7 +190,7 @@ public final class CommandPlanner {
       case RefreshMaterializedView refresh -> new MaterializedViewPlanner(scope).refresh(refresh);
       case CreateSequence create -> new SequencePlanner(scope).plan(create);
       case AlterSequence alter -> new SequencePlanner(scope).alter(alter);
-      case CreateSchema create -> schema(create, scope);
+      case CreateSchema create -> schema(create.forUser(context.user()), scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
       case CreateEnum create -> new TypePlanner(scope).create(create);
@@ -263,7 +263,7 @@ public final class CommandPlanner {
       case MoveShard move -> SessionPlanner.moveShard(move);
       case SetDatabaseOption set -> SessionPlanner.databaseOption(set);
       case AlterNodes alter -> SessionPlanner.nodes(alter);
-      case AnalyzeTable analyze -> analyze(analyze, scope);
+      case AnalyzeTable analyze -> new Command.Analyze(scope.names().wholeTables(analyze.tables()));
       case AnalyzeCompression analyze ->
           new Command.AnalyzeCompression(scope.names().table(analyze.table()));
       case CreateTier create -> new TierPlanner(scope).plan(create);
@@ -287,7 +287,11 @@ public final class CommandPlanner {
   /** CREATE SCHEMA, then its elements with the new schema at the front of the search path. */
   private Command schema(CreateSchema statement, DdlScope scope) {
     Command create = SchemaPlanner.create(statement, scope);
-    if (statement.elements().isEmpty()) {
+    SqlIdentifier owner =
+        scope.catalog().hasSchema(scope.context().schemaNamed(statement.name().getSimple()))
+            ? null
+            : statement.owner();
+    if (statement.elements().isEmpty() && owner == null) {
       return create;
     }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
@@ -299,6 +303,9 @@ public final class CommandPlanner {
                 .preferring(now.context().schemaNamed(CatalogNames.last(statement.name())));
         return (Command) Objects.requireNonNull(plan(element, inside, now.queries().in(inside)));
       });
+    }
+    if (owner != null) {
+      stages.add(now -> new OwnerPlanner(now).giveSchema(statement, owner));
     }
     return scope.inStages(statement.title(), stages);
   }
@@ -312,11 +319,6 @@ public final class CommandPlanner {
         ((Command.ChangeCatalog) new CreateTablePlanner(scope).plan(create)).changes(),
         StatementTree.of(consumers.advance(advance)),
         scope.queries().parameters());
-  }
-
-  private static Command analyze(AnalyzeTable statement, DdlScope scope) {
-    SqlIdentifier table = statement.table();
-    return new Command.Analyze(table == null ? null : scope.names().table(table));
   }
 
   /** With CASCADE the tables that refer to a truncated one are emptied too. */

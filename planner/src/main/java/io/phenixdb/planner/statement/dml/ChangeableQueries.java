@@ -5,13 +5,16 @@ import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.jspecify.annotations.Nullable;
 
@@ -77,5 +80,20 @@ public final class ChangeableQueries {
   /** Why the rows of a view cannot be changed, or null. */
   public static @Nullable String obstacle(ViewDefinition view) {
     return obstacle(StoredSql.query(view.sql()));
+  }
+
+  /** The parts of the name that a view selects from; null if there is an {@link #obstacle}. */
+  public static @Nullable List<String> source(ViewDefinition view) {
+    SqlNode rows = StoredSql.query(view.sql());
+    if (obstacle(rows) != null) {
+      return null;
+    }
+    while (!(rows instanceof SqlIdentifier name)) {
+      rows =
+          rows instanceof SqlOrderBy ordered
+              ? ordered.query
+              : SqlUtil.stripAs(Objects.requireNonNull(((SqlSelect) rows).getFrom()));
+    }
+    return name.names;
   }
 }

@@ -15,6 +15,7 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -28,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -85,9 +85,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     if (where != null) {
       items.add(where);
     }
-    IntUnaryOperator position = index -> index < width ? index : index - HIDDEN_COLUMNS;
-    List<Expression> planned =
-        ColumnPositions.moved(scope.scalars(items, bothRows()).expressions(), position);
+    List<Expression> planned = overBothRows(items);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       int assigned = ordinals.indexOf(i);
@@ -124,12 +122,32 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
         .orElse(null);
   }
 
-  private SqlNode bothRows() {
-    return SelectBuilder.joined(
-        StatementScope.source(target.name(), target.alias()),
-        JoinType.CROSS,
-        StatementScope.source(target.name(), EXCLUDED),
-        null);
+  /**
+   * Expressions over the table's columns of the existing row, and then those of the proposed one.
+   */
+  private List<Expression> overBothRows(List<SqlNode> items) {
+    int width = target.columnCount();
+    ViewRows view = target.view();
+    SqlNode proposed =
+        view == null
+            ? StatementScope.source(target.name(), EXCLUDED)
+            : Trees.as(view.shown(), EXCLUDED);
+    List<Expression> planned =
+        scope
+            .scalars(items, SelectBuilder.joined(target.shown(), JoinType.CROSS, proposed, null))
+            .expressions();
+    if (view == null) {
+      return ColumnPositions.moved(
+          planned, index -> index < width ? index : index - HIDDEN_COLUMNS);
+    }
+    List<Expression> shown =
+        new ArrayList<>(scope.scalars(List.of(SqlIdentifier.STAR), target.shown()).expressions());
+    shown.addAll(ColumnPositions.moved(shown, index -> index + width));
+    return planned.stream()
+        .map(each ->
+            ColumnPositions.replaced(
+                each, column -> ScalarList.cast(shown.get(column.index()), column.type())))
+        .toList();
   }
 
   /** The position of a key's companion, which finds all of its conflicts, or else of the key. */

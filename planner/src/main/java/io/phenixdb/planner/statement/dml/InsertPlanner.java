@@ -59,10 +59,19 @@ final class InsertPlanner {
     this.statement = statement;
     this.target = target;
     if (target.view() != null && statement.conflict() != null) {
-      throw StatementErrors.unsupported(
-          statement.conflict(),
-          "ON CONFLICT is not supported for a view",
-          "insert into the table " + target.definition().name());
+      // Resolving the view again checks the privilege that the clause needs.
+      TargetTable conflicting =
+          TargetTable.of(
+              statement.getTargetTable(),
+              statement.alias(),
+              scope,
+              statement.conflict().isDoNothing() ? Privilege.SELECT : Privilege.UPDATE);
+      if (target.isTriggeredView() || conflicting.isTriggeredView()) {
+        throw StatementErrors.unsupported(
+            statement.conflict(),
+            "ON CONFLICT is not supported for a view with INSTEAD OF triggers",
+            null);
+      }
     }
     this.columns = targetColumns();
   }
@@ -111,7 +120,7 @@ final class InsertPlanner {
       return ordinals;
     }
     if (named == null || named.isEmpty()) {
-      return target.ordinals(statement);
+      return target.ordinals();
     }
     Set<Integer> seen = new HashSet<>();
     for (SqlNode node : named) {
@@ -184,6 +193,9 @@ final class InsertPlanner {
   /** A row may give fewer values than the table has columns when the text names no columns. */
   private void checkCount(int given, SqlNode row) {
     boolean named = statement.getTargetColumnList() != null;
+    if (!named) {
+      target.requireAssignable(given, row);
+    }
     if (given > columns.size() || (named && given != columns.size())) {
       throw StatementErrors.at(
           row,

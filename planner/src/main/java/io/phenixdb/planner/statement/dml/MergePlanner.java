@@ -18,6 +18,7 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -34,6 +36,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -41,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans MERGE as a query over {@code source LEFT JOIN target}: the number of the action, the row
- * id, and the row that the action writes, each a CASE over the actions in their order.
+ * id, and the row that the action writes, each a CASE over the actions in their order. With an
+ * action for rows that the source does not match, it is a FULL JOIN.
  */
 final class MergePlanner {
   private static final SqlParserPos POSITION = SqlParserPos.ZERO;
@@ -51,6 +55,7 @@ final class MergePlanner {
   private static final int DELETE = 3;
   private static final int REFUSED = 4;
   private static final int REMAINDER = 5;
+  private static final String IN_SOURCE = "$in_source";
   private static final String MAY_UPDATE = "$may_update";
   private static final String MAY_DELETE = "$may_delete";
 
@@ -85,7 +90,7 @@ final class MergePlanner {
   /** Plans a statement. The tables that inherit its target take the actions for matched rows. */
   static PlannedStatement.Modification plan(MergeStatement statement, StatementScope scope) {
     MergeStatement.Clauses all = statement.clauses();
-    TargetTable parent = TargetTable.of(all.table(), all.alias(), scope);
+    TargetTable parent = target(all, scope);
     List<TargetTable> heirs = parent.heirs(all.table(), scope);
     SqlNode unmatched =
         heirs.isEmpty()
@@ -100,7 +105,7 @@ final class MergePlanner {
     SqlNodeList actions =
         Trees.list(
             all.actions().stream()
-                .filter(action -> ((MergeAction) action).match() == MergeAction.Match.MATCHED)
+                .filter(action -> ((MergeAction) action).match() != MergeAction.Match.NOT_MATCHED)
                 .toList());
     MergeStatement.Clauses matched =
         new MergeStatement.Clauses(
@@ -116,6 +121,24 @@ final class MergePlanner {
                     .plan());
   }
 
+  /**
+   * The table, partition or view; the last two are checked here for the privilege of each action.
+   */
+  private static TargetTable target(MergeStatement.Clauses clauses, StatementScope scope) {
+    List<TargetTable> targets =
+        Stream.concat(
+                Stream.of(Privilege.SELECT),
+                changes(clauses.actions().stream().map(MergeAction.class::cast).toList()).stream()
+                    .map(event -> Privilege.valueOf(event.name())))
+            .map(privilege -> TargetTable.of(clauses.table(), clauses.alias(), scope, privilege))
+            .toList();
+    if (targets.stream().anyMatch(TargetTable::isTriggeredView)) {
+      throw StatementErrors.unsupported(
+          clauses.table(), "MERGE is not supported for a view with INSTEAD OF triggers", null);
+    }
+    return targets.getFirst();
+  }
+
   PlannedStatement.Modification plan() {
     List<SqlNode> conditions = new ArrayList<>();
     List<SqlNode> numbers = new ArrayList<>();
@@ -128,7 +151,7 @@ final class MergePlanner {
     }
     List<SqlNode> items = new ArrayList<>();
     items.add(ChangePlanner.named(choose(conditions, numbers, integer(NONE)), "$action"));
-    items.add(ChangePlanner.rowId(target.alias()));
+    items.add(target.rowId());
     Map<Integer, Expression> defaults = new HashMap<>();
     for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
       items.add(column(ordinal, actions, conditions));
@@ -136,7 +159,8 @@ final class MergePlanner {
     SqlSelect select = Selects.of(items, join(), null);
     PhysicalPlan input = ChangePlanner.typed(scope.query(select).plan(), 2, target);
     input = target.generated(scope).computed(withDefaults(input, actions, defaults), 2);
-    ReturningClause returning = ReturningClause.of(clauses.returning(), target, scope);
+    ReturningClause returning =
+        ReturningClause.of(MergeActionCalls.resolved(clauses.returning()), target, scope);
     List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
     boolean readable = !returning.expressions().isEmpty();
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.INSERT_POLICY, readable));
@@ -150,7 +174,8 @@ final class MergePlanner {
             checks,
             returning.expressions(),
             returning.planColumns(),
-            input.notes());
+            input.notes(),
+            target.partitionId());
     return returning.modification(plan, target, scope);
   }
 
@@ -217,8 +242,23 @@ final class MergePlanner {
   }
 
   private SqlNode join() {
-    SqlNode aliased = policies == null ? target.shown() : judged(policies);
+    SqlNode aliased = policies == null ? target.readRows() : judged(policies);
+    if (keepsUnmatchedTargets()) {
+      SqlNode marker =
+          Trees.as(Selects.of(List.of(Trees.as(integer(1), IN_SOURCE)), null, null), IN_SOURCE);
+      return SelectBuilder.joined(
+          SelectBuilder.joined(clauses.source(), JoinType.CROSS, marker, null),
+          JoinType.FULL,
+          aliased,
+          clauses.condition());
+    }
     return SelectBuilder.joined(clauses.source(), JoinType.LEFT, aliased, clauses.condition());
+  }
+
+  private boolean keepsUnmatchedTargets() {
+    return clauses.actions().stream()
+        .anyMatch(
+            action -> ((MergeAction) action).match() == MergeAction.Match.NOT_MATCHED_BY_SOURCE);
   }
 
   /** The target's rows with what row policies let be done to each. */
@@ -229,7 +269,7 @@ final class MergePlanner {
     items.add(judgedColumn(name, HiddenColumns.ROW_ID));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.UPDATE)), MAY_UPDATE));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.DELETE)), MAY_DELETE));
-    SqlSelect select = Selects.of(items, StatementScope.source(target.definition(), name), null);
+    SqlSelect select = Selects.of(items, StatementScope.source(target.name(), name), null);
     return ChangePlanner.named(scope.plannedInside(target.definition(), select), target.alias());
   }
 
@@ -238,12 +278,14 @@ final class MergePlanner {
   }
 
   private SqlNode condition(MergeAction action) {
-    SqlNode rowId = Trees.name(target.alias(), HiddenColumns.ROW_ID);
+    SqlNode inTarget = Trees.isNotNull(SqlUtil.stripAs(target.rowId()));
+    SqlNode inSource = Trees.isNotNull(Trees.name(IN_SOURCE, IN_SOURCE));
     SqlNode matches =
-        (action.match() == MergeAction.Match.MATCHED
-                ? SqlStdOperatorTable.IS_NOT_NULL
-                : SqlStdOperatorTable.IS_NULL)
-            .createCall(POSITION, rowId);
+        switch (action.match()) {
+          case MATCHED -> keepsUnmatchedTargets() ? Trees.and(inTarget, inSource) : inTarget;
+          case NOT_MATCHED -> Trees.not(inTarget);
+          case NOT_MATCHED_BY_SOURCE -> Trees.not(inSource);
+        };
     if (unmatched != null && action.match() == MergeAction.Match.NOT_MATCHED) {
       matches = Trees.and(matches, unmatched);
     }
@@ -252,11 +294,13 @@ final class MergePlanner {
         : SqlStdOperatorTable.AND.createCall(POSITION, matches, in(action, action.condition()));
   }
 
-  /** An action for a row without a match reads the source, so its names are not ambiguous. */
+  /** An action for a row without a match reads one side, so its names are not ambiguous. */
   private SqlNode in(MergeAction action, SqlNode expression) {
-    return action.match() == MergeAction.Match.NOT_MATCHED
-        ? Preferring.othersTo(target.alias(), expression)
-        : expression;
+    return switch (action.match()) {
+      case MATCHED -> expression;
+      case NOT_MATCHED -> Preferring.othersTo(target.alias(), expression);
+      case NOT_MATCHED_BY_SOURCE -> Preferring.item(target.alias(), expression);
+    };
   }
 
   private SqlNode number(MergeAction action) {
@@ -292,7 +336,7 @@ final class MergePlanner {
   private SqlNode column(int ordinal, List<MergeAction> actions, List<SqlNode> conditions) {
     DataType type = target.definition().columns().get(ordinal).type();
     List<SqlNode> results = new ArrayList<>();
-    SqlNode old = Trees.name(target.alias(), target.columnName(ordinal));
+    SqlNode old = SqlUtil.stripAs(target.column(ordinal));
     for (MergeAction action : actions) {
       SqlNode value =
           switch (action.kind()) {
@@ -330,7 +374,8 @@ final class MergePlanner {
     int position = -1;
     SqlNodeList columns = action.columns();
     if (columns == null) {
-      position = target.ordinals(action).indexOf(ordinal);
+      target.requireAssignable(action.values().size(), action);
+      position = target.ordinals().indexOf(ordinal);
     } else {
       for (int i = 0; i < columns.size(); i++) {
         if (target.ordinal((SqlIdentifier) columns.get(i)) == ordinal) {

@@ -117,7 +117,7 @@ record ReturningClause(
         .anyMatch(position -> position >= target.columnCount())) {
       throw StatementErrors.unsupported(
           items,
-          "RETURNING cannot return ctid, and neither it nor FOR UPDATE the tier of a row",
+          "RETURNING cannot return ctid or xmin, and neither it nor FOR UPDATE the tier of a row",
           "return its key");
     }
     return new ReturningClause(scalars.expressions(), scalars.columns(), null);

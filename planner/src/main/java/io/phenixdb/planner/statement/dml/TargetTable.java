@@ -177,16 +177,23 @@ record TargetTable(
             name, SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
   }
 
-  /** The ordinals of the columns that a statement means which names none. */
-  List<Integer> ordinals(SqlNode place) {
-    List<Integer> ordinals = new ArrayList<>();
+  /** Refuses a row without a column list whose values reach a computed column of the view. */
+  void requireAssignable(int values, SqlNode place) {
     if (view != null) {
-      view.columns()
-          .keySet()
-          .forEach(column ->
-              ordinals.add(ordinal(new SqlIdentifier(column, place.getParserPosition()))));
-      return ordinals;
+      view.columns().keySet().stream()
+          .limit(values)
+          .forEach(column -> ordinal(new SqlIdentifier(column, place.getParserPosition())));
     }
+  }
+
+  /** The ordinals of the columns that a statement without a column list can assign. */
+  List<Integer> ordinals() {
+    if (view != null) {
+      return view.columns().values().stream()
+          .takeWhile(ordinal -> ordinal != ViewRows.EXPRESSION)
+          .toList();
+    }
+    List<Integer> ordinals = new ArrayList<>();
     definition
         .visibleColumns(partition == null ? definition.id() : partition.id())
         .forEach(column -> ordinals.add(definition.ordinalOf(column.id())));
@@ -201,6 +208,11 @@ record TargetTable(
     return view == null
         ? StatementScope.source(name(), alias, command)
         : ChangePlanner.named(view.rows(), alias);
+  }
+
+  /** For FROM: the rows that the statement may read, with the columns of {@link #rows}. */
+  SqlNode readRows() {
+    return view == null ? shown() : ChangePlanner.named(view.rows(), alias);
   }
 
   /** For FROM: any row as the statement sees it. */

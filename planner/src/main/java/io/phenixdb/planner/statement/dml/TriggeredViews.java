@@ -9,7 +9,6 @@ import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.column.type.DataType;
@@ -31,9 +30,12 @@ final class TriggeredViews {
 
   /** Whether a trigger runs instead of the change that needs a privilege. */
   static boolean isTriggered(ViewDefinition view, Privilege privilege, Catalog catalog) {
-    TriggerDefinition.Event event = TriggerDefinition.Event.valueOf(privilege.name());
+
     return catalog.triggersOf(view.id()).stream()
-        .anyMatch(trigger -> trigger.eachRow() && trigger.events().contains(event));
+        .anyMatch(trigger ->
+            trigger.eachRow()
+                && trigger.events().stream()
+                    .anyMatch(event -> event.name().equals(privilege.name())));
   }
 
   /** The view as the target of a statement; 42501 without the privilege on it. */

@@ -266,10 +266,11 @@ final class CatalogRelations implements Relations {
     String simple = name.names.getLast();
     SystemTable table =
         schema.isEmpty()
-            ? context().find(List.of(simple), found -> systemTable(found.schema(), simple))
-            : systemTable(schema, simple);
+            ? context()
+                .find(List.of(simple), found -> SystemTableDefinitions.find(found.schema(), simple))
+            : SystemTableDefinitions.find(schema, simple);
     if (table == null && schema.isEmpty()) {
-      table = systemTable(SystemTableDefinitions.PG_CATALOG, simple);
+      table = SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, simple);
     }
     if (table == null || name.names.size() > 3) {
       throw StatementErrors.at(
@@ -290,13 +291,6 @@ final class CatalogRelations implements Relations {
         Scans.of(
             cluster, List.of(table.schema(), simple), new SystemTableAdapter(table), List.of());
     return new Named(from(new QualifiedName(table.schema(), simple), scan), table.schema(), null);
-  }
-
-  private static @Nullable SystemTable systemTable(String schema, String name) {
-    return SystemTableDefinitions.all().stream()
-        .filter(table -> table.schema().equals(schema) && table.name().equals(name))
-        .findFirst()
-        .orElse(null);
   }
 
   /** A name for rows that exist in this statement alone. They are bound for each reference. */

@@ -84,6 +84,11 @@ public record DataType(
   public static final DataType TSQUERY = of(ExtendedKind.TSQUERY);
   public static final DataType CITEXT = of(ExtendedKind.CITEXT);
   public static final DataType HSTORE = of(ExtendedKind.HSTORE);
+  public static final DataType LTREE = of(ExtendedKind.LTREE);
+  public static final DataType LQUERY = of(ExtendedKind.LQUERY);
+  public static final DataType LTXTQUERY = of(ExtendedKind.LTXTQUERY);
+  public static final DataType REFCURSOR = of(ExtendedKind.REFCURSOR);
+  public static final DataType PG_LSN = of(ExtendedKind.PG_LSN);
   public static final DataType INET = of(ExtendedKind.INET);
   public static final DataType CIDR = of(ExtendedKind.CIDR);
   public static final DataType MACADDR = of(ExtendedKind.MACADDR);

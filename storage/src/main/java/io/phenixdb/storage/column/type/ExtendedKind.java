@@ -47,7 +47,49 @@ public enum ExtendedKind {
   NUMRANGE,
   DATERANGE,
   TSRANGE,
-  TSTZRANGE;
+  TSTZRANGE,
+  INT4MULTIRANGE,
+  INT8MULTIRANGE,
+  NUMMULTIRANGE,
+  DATEMULTIRANGE,
+  TSMULTIRANGE,
+  TSTZMULTIRANGE,
+  /** A path of labels in a tree. */
+  LTREE,
+  /** A pattern for such paths. */
+  LQUERY,
+  /** A Boolean condition on their labels. */
+  LTXTQUERY,
+  /** The name of a cursor. */
+  REFCURSOR,
+  /** A position in a log: an unsigned 64-bit number. */
+  PG_LSN;
+
+  /** The type of the ranges of a multirange; null for any other kind. */
+  public @Nullable DataType rangeType() {
+    return switch (this) {
+      case INT4MULTIRANGE -> DataType.of(INT4RANGE);
+      case INT8MULTIRANGE -> DataType.of(INT8RANGE);
+      case NUMMULTIRANGE -> DataType.of(NUMRANGE);
+      case DATEMULTIRANGE -> DataType.of(DATERANGE);
+      case TSMULTIRANGE -> DataType.of(TSRANGE);
+      case TSTZMULTIRANGE -> DataType.of(TSTZRANGE);
+      default -> null;
+    };
+  }
+
+  /** The multirange type of a range; null for any other kind. */
+  public @Nullable DataType multirangeType() {
+    return switch (this) {
+      case INT4RANGE -> DataType.of(INT4MULTIRANGE);
+      case INT8RANGE -> DataType.of(INT8MULTIRANGE);
+      case NUMRANGE -> DataType.of(NUMMULTIRANGE);
+      case DATERANGE -> DataType.of(DATEMULTIRANGE);
+      case TSRANGE -> DataType.of(TSMULTIRANGE);
+      case TSTZRANGE -> DataType.of(TSTZMULTIRANGE);
+      default -> null;
+    };
+  }
 
   /** The type of the bounds of a range; null for any other kind. */
   public @Nullable DataType boundType() {

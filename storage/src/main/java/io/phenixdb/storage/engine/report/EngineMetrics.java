@@ -29,7 +29,10 @@ public record EngineMetrics(
     HotUse hotUse,
     CacheUse cacheUse,
     boolean logFailed,
-    long backgroundFailures) {
+    long backgroundFailures,
+    Checkpoints checkpoints) {
+  /** The completed checkpoints and their total duration. */
+  public record Checkpoints(long count, long nanos) {}
 
   /** Memory of new rows: delta, key indexes, uncommitted rows; and its limit. */
   public record HotUse(long usedBytes, long budgetBytes) {}

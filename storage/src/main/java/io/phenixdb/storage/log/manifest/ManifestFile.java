@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
@@ -126,6 +127,8 @@ public final class ManifestFile {
   private static long versionOf(CatalogContents catalog) {
     if (!catalog.restricted().isEmpty()
         || hasNewKindOfObject(catalog)
+        || hasTypeOfFifteenthVersion(catalog)
+        || catalog.triggers().stream().anyMatch(trigger -> !trigger.disabledPartitions().isEmpty())
         || catalog.views().stream().anyMatch(view -> view.sql().equals(ViewDefinition.DERIVED))
         || foreignKeys(catalog)
             .anyMatch(key ->
@@ -194,6 +197,17 @@ public final class ManifestFile {
                 catalog.grants().stream().map(PrivilegeGrant::object))
             .anyMatch(object -> !object.kind().hasOwnerInOldFormats())
         || catalog.comments().stream().anyMatch(comment -> !comment.kind().isInOldFormats());
+  }
+
+  private static boolean hasTypeOfFifteenthVersion(CatalogContents catalog) {
+    return Stream.concat(
+            catalog.tables().stream()
+                .flatMap(table -> table.columns().stream())
+                .map(ColumnDefinition::type),
+            catalog.types().stream().map(TypeDefinition::type))
+        .flatMap(DataType::parts)
+        .anyMatch(type ->
+            type.extension() != null && type.extension().compareTo(ExtendedKind.TSTZRANGE) > 0);
   }
 
   private static boolean hasExtendedType(CatalogContents catalog) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.OwnedStatement;
+import io.phenixdb.parser.ddl.CreateSchema;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
@@ -68,6 +69,27 @@ public final class OwnerPlanner {
     catalog
         .sequencesOf(object.id())
         .forEach(each -> give(SecuredObject.of(Kind.SEQUENCE, each.id()), owner));
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  /** Gives a new schema and its elements to the role of AUTHORIZATION. */
+  public Command giveSchema(CreateSchema statement, SqlIdentifier role) {
+    String user = scope.context().user();
+    // The user owns them already, and need not be a role.
+    if (!role.getSimple().equals(user) && !role.getSimple().equals("current_user")) {
+      String owner = ownRole(role);
+      String schema = statement.name().getSimple();
+      give(SecuredObject.schema(schema), owner);
+      catalog.tables().values().stream()
+          .filter(each -> each.name().schema().equals(schema))
+          .forEach(each -> give(SecuredObject.of(Kind.TABLE, each.id()), owner));
+      catalog.views().values().stream()
+          .filter(each -> each.name().schema().equals(schema))
+          .forEach(each -> give(SecuredObject.of(Kind.VIEW, each.id()), owner));
+      catalog.sequences().values().stream()
+          .filter(each -> each.name().schema().equals(schema))
+          .forEach(each -> give(SecuredObject.of(Kind.SEQUENCE, each.id()), owner));
+    }
     return DdlScope.changed(statement.title(), changes);
   }
 

@@ -7,11 +7,16 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Plans ENABLE TRIGGER and DISABLE TRIGGER. PostgreSQL enforces a foreign key by triggers on both
@@ -35,7 +40,8 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
             .filter(trigger ->
                 relationId == table.id()
                     || trigger.relationId() == relationId
-                    || (trigger.relationId() == table.id() && trigger.eachRow()))
+                    || (trigger.eachRow()
+                        && !Collections.disjoint(leaves(trigger.relationId()), leaves(relationId))))
             .filter(trigger -> every || trigger.name().equals(name))
             .toList();
     if (triggers.isEmpty() && !every) {
@@ -45,18 +51,41 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
           "trigger \"%s\" for table \"%s\" does not exist".formatted(name, table.name().name()));
     }
     triggers.forEach(trigger ->
-        alteration.after.add(new CatalogChange.PutTrigger(trigger.disabled(disables()))));
+        alteration.after.add(new CatalogChange.PutTrigger(switched(trigger, relationId))));
     boolean hasKeys = name.equals("all") && switchForeignKeys();
     if (hasKeys) {
       check.requireSuperuser("disable or enable foreign keys");
     }
-    if (relationId != table.id()
-        && (hasKeys || triggers.stream().anyMatch(trigger -> trigger.relationId() != relationId))) {
-      alteration.warn(
-          "this applies to all partitions of "
-              + table.name()
-              + ", which share its foreign keys and triggers");
+    if (relationId != table.id() && hasKeys) {
+      alteration.warn("this applies to the foreign keys of all partitions of " + table.name());
     }
+  }
+
+  /**
+   * A trigger that a partition has from a table above it keeps its state for the other partitions.
+   */
+  private TriggerDefinition switched(TriggerDefinition trigger, long relationId) {
+    if (relationId == alteration.table.id() || relationId == trigger.relationId()) {
+      return trigger.disabled(disables(), List.of());
+    }
+    Set<Long> off =
+        new TreeSet<>(
+            trigger.traits().disabled()
+                ? leaves(trigger.relationId())
+                : trigger.disabledPartitions());
+    leaves(relationId).forEach(disables() ? off::add : off::remove);
+    return trigger.disabled(false, off);
+  }
+
+  /** The ids of the leaf partitions of the table or of one of its partitions. */
+  private List<Long> leaves(long relationId) {
+    Partitioning top = Objects.requireNonNull(alteration.table.partitioning());
+    return (top.ofView(relationId) instanceof Partitioning.Partition partition
+            ? partition.tree()
+            : top.all())
+        .filter(each -> each.partitioning() == null)
+        .map(Partitioning.Partition::viewId)
+        .toList();
   }
 
   private boolean disables() {

@@ -153,13 +153,17 @@ public final class FunctionPlanner {
     FunctionDefinition example =
         function.withTypes(
             type -> !Polymorphism.is(type) ? type : Polymorphism.isArray(type) ? "TEXT[]" : "TEXT");
+    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
     for (Parameter parameter : example.parameters()) {
+      if (procedural && parameter.mode() == null && RoutineTypes.isRecord(parameter.type())) {
+        continue;
+      }
       if (types.scalar(parameter.type()).component() == null
           && parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
         throw invalid(statement, "a VARIADIC parameter must be an array");
       }
     }
-    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+
     if (function.isOfTriggers() && (!procedural || !function.parameters().isEmpty())) {
       throw invalid(statement, "a trigger function is written in PL/pgSQL and has no parameters");
     }

@@ -84,6 +84,9 @@ public final class RoutineNames {
     if (polymorphic != null) {
       return polymorphic;
     }
+    if (RoutineTypes.isRecord(written)) {
+      return PostgresType.RECORD.oid();
+    }
     DataType type = types.scalar(written);
     return PostgresType.oid(type.kind() == TypeKind.VARCHAR ? DataType.VARCHAR : type);
   }

@@ -62,7 +62,8 @@ public record TriggerPlanner(DdlScope scope) {
                 options.deferrable(),
                 options.deferred(),
                 false,
-                table == null || table.id() == subject.id() ? 0 : subject.id()));
+                table == null || table.id() == subject.id() ? 0 : subject.id(),
+                null));
     check(statement, trigger, table);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
   }

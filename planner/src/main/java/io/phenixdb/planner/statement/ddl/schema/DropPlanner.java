@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -20,18 +21,22 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans DROP of everything. Without CASCADE a statement is refused (2BP01) while something that it
  * does not drop needs what it drops.
  */
 public final class DropPlanner {
+  private static final int POSTGRES_NAME_BYTES = 63;
+
   private final DdlScope scope;
   private final List<String> notices = new ArrayList<>();
   private final List<CatalogChange> tiers = new ArrayList<>();
@@ -180,6 +185,20 @@ public final class DropPlanner {
     }
   }
 
+  /** The only index whose name PostgreSQL would have shortened to this one, or null. */
+  private @Nullable IndexDefinition indexShortenedTo(QualifiedName name) {
+    if (name.name().getBytes(StandardCharsets.UTF_8).length != POSTGRES_NAME_BYTES) {
+      return null;
+    }
+    List<IndexDefinition> found =
+        Catalog.inSchema(scope.catalog().tables(), name.schema()).values().stream()
+            .flatMap(table -> scope.catalog().indexesOf(table.id()).stream())
+            .filter(
+                index -> index.constraint() == null && index.name().name().startsWith(name.name()))
+            .toList();
+    return found.size() == 1 ? found.getFirst() : null;
+  }
+
   private void index(DropSet drops, DropStatement statement, SqlIdentifier name) {
     Catalog catalog = scope.catalog();
     IndexDefinition index = scope.names().find(name, catalog::index);
@@ -191,6 +210,9 @@ public final class DropPlanner {
       drops.add(textIndex);
     } else if (vectorIndex != null) {
       drops.add(vectorIndex);
+    } else if (!statement.ifExists()
+        && scope.names().find(name, this::indexShortenedTo) instanceof IndexDefinition longer) {
+      drops.add(longer);
     } else {
       refuseKey(name);
       absent(statement, name, SqlState.UNDEFINED_OBJECT);

@@ -61,7 +61,7 @@ public record SessionPlanner(DdlScope scope) {
   /** Plans LOCK TABLE. */
   public static Command lock(LockTables statement, DdlScope scope) {
     return new Command.LockTables(
-        statement.tables().stream().map(name -> scope.names().table((SqlIdentifier) name)).toList(),
+        scope.names().wholeTables(statement.tables()),
         LockMode.valueOf(statement.mode().name()),
         statement.atOnce(),
         true);

@@ -1,0 +1,162 @@
+package io.phenixdb.executor.function.standard;
+
+import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
+import static io.phenixdb.planner.catalog.builtin.Parameters.TEXTS;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.NUMERIC;
+import static io.phenixdb.storage.column.type.DataType.PG_LSN;
+import static io.phenixdb.storage.column.type.DataType.TIMESTAMP_TZ;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
+
+import io.phenixdb.executor.expression.ConstantEvaluator;
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.cast.CastEvaluator;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.Numerics;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.lang.management.ManagementFactory;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** PostgreSQL's functions that tools call to learn about the server and to read its notations. */
+public enum AdministrationFunction implements ComputedFunction {
+  /** Arguments: a qualified name [, whether nothing may follow it]. */
+  PARSE_IDENT(takes(VARCHAR, BOOLEAN).requiring(1).gives(TEXTS)),
+  /** Arguments: a text, and NULL of the type that it is read as. */
+  INPUT_IS_VALID(
+      takes(VARCHAR, ANY)
+          .gives(BOOLEAN)
+          .seesNulls()
+          .varying(Stability.SESSION)
+          .named("$INPUT_IS_VALID")
+          .hidden()),
+  /** Arguments: the OID of a type, its modifier. */
+  CHAR_MAX_LENGTH(takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_CHAR_MAX_LENGTH")),
+  PG_SIZE_BYTES(takes(VARCHAR).gives(BIGINT)),
+  PG_WAL_LSN_DIFF(takes(PG_LSN, PG_LSN).gives(NUMERIC)),
+  PG_POSTMASTER_START_TIME(takes().gives(TIMESTAMP_TZ).varying(Stability.STATEMENT)),
+  PG_CLIENT_ENCODING(takes().gives(VARCHAR).varying(Stability.SESSION)),
+  /** Only the statement's own thread knows the depth. */
+  PG_TRIGGER_DEPTH(takes().gives(INTEGER).varying(Stability.EFFECT)),
+  PG_JIT_AVAILABLE(takes().gives(BOOLEAN).named("PG_JIT_AVAILABLE", "PG_IS_WAL_REPLAY_PAUSED"));
+
+  private static final Pattern SIZE =
+      Pattern.compile("([+-]?[\\d.]{1,40}(?:e[+-]?\\d{1,3})?)\\s*(?:bytes|b|([kmgtp])b)?");
+
+  private final Declaration declaration;
+
+  AdministrationFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    BoxedFunction function =
+        switch (this) {
+          case PARSE_IDENT ->
+              (args, row) ->
+                  identifiers(args.string(0, row), args.count() < 2 || args.longAt(1, row) != 0);
+          case INPUT_IS_VALID -> (args, row) -> args.isNull(0, row) ? null : isValid(args, row);
+          case CHAR_MAX_LENGTH ->
+              (args, row) ->
+                  PostgresType.of(args.longAt(0, row)) instanceof PostgresType known
+                      ? known.maxLength(args.intAt(1, row))
+                      : null;
+          case PG_SIZE_BYTES -> (args, row) -> bytes(args.string(0, row));
+          case PG_WAL_LSN_DIFF ->
+              (args, row) ->
+                  Numerics.encode(
+                      position(args.value(0, row)).subtract(position(args.value(1, row))));
+          case PG_POSTMASTER_START_TIME ->
+              (args, row) -> 1000 * ManagementFactory.getRuntimeMXBean().getStartTime();
+          case PG_CLIENT_ENCODING -> (args, row) -> args.context().setting("client_encoding");
+          case PG_TRIGGER_DEPTH -> (args, row) -> args.context().triggerDepth();
+          case PG_JIT_AVAILABLE -> (args, row) -> false;
+        };
+    return function.appending();
+  }
+
+  private static List<String> identifiers(String text, boolean strict) {
+    List<String> parts = new ArrayList<>();
+    SqlTokens token = new SqlTokens(text);
+    boolean more;
+    do {
+      if (!token.nextSignificant()
+          || (token.kind() != SqlTokens.Kind.WORD && token.kind() != SqlTokens.Kind.NAME)
+          || !token.unclosed().isEmpty()
+          || token.identifier().isEmpty()) {
+        throw invalid(text, "identifier");
+      }
+      parts.add(token.identifier());
+      more = token.nextSignificant();
+    } while (token.is('.'));
+    if (more && strict) {
+      throw invalid(text, "identifier");
+    }
+    return parts;
+  }
+
+  private static boolean isValid(Arguments args, int row) {
+    try {
+      var _ =
+          new CastEvaluator(new ConstantEvaluator(args.value(0, row), VARCHAR), args.type(1), false)
+              .value(args.context());
+      return true;
+    } catch (DatabaseException e) {
+      if (!e.state().code().startsWith("22") && e.state() != SqlState.SYNTAX_ERROR) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private static long bytes(String text) {
+    Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+    if (!size.matches()) {
+      throw invalid(text, "size");
+    }
+    long unit = size.group(2) == null ? 1 : 1024L << (10 * "kmgtp".indexOf(size.group(2)));
+    try {
+      return new BigDecimal(size.group(1))
+          .multiply(BigDecimal.valueOf(unit))
+          .setScale(0, RoundingMode.HALF_UP)
+          .longValueExact();
+    } catch (NumberFormatException e) {
+      throw invalid(text, "size");
+    } catch (ArithmeticException e) {
+      throw Errors.outOfRange(text, BIGINT);
+    }
+  }
+
+  private static BigDecimal position(byte[] value) {
+    return new BigDecimal(new BigInteger(1, ExtendedValues.key(value)));
+  }
+
+  private static DatabaseException invalid(String text, String what) {
+    return Errors.invalidArgument("'" + text + "' is not a valid " + what);
+  }
+}

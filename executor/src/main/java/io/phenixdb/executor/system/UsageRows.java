@@ -1,0 +1,119 @@
+package io.phenixdb.executor.system;
+
+import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Rows of information_schema about what views, triggers and columns depend on. */
+final class UsageRows {
+  private UsageRows() {}
+
+  private static Stream<Reference> references(ViewDefinition view, Reading reading) {
+    return reading.catalog().dependencies().bindingsOf(view.id()).stream()
+        .flatMap(binding -> binding.references().stream())
+        .distinct();
+  }
+
+  private static @Nullable SchemaMember relation(long id, Reading reading) {
+    return reading.catalog().table(id) instanceof TableDefinition table
+        ? table
+        : reading.catalog().view(id);
+  }
+
+  static void viewTables(Reading reading, RowSink sink) {
+    for (ViewDefinition view :
+        reading.wanted(reading.catalog().views(), "view_schema", "view_name")) {
+      for (long id : references(view, reading).map(Reference::objectId).distinct().toList()) {
+        if (relation(id, reading) instanceof SchemaMember table) {
+          sink.add(
+              reading.database(),
+              reading.schema(view.name().schema()),
+              view.name().name(),
+              reading.database(),
+              reading.schema(table.name().schema()),
+              table.name().name());
+        }
+      }
+    }
+  }
+
+  static void viewColumns(Reading reading, RowSink sink) {
+    for (ViewDefinition view :
+        reading.wanted(reading.catalog().views(), "view_schema", "view_name")) {
+      for (Reference used : references(view, reading).toList()) {
+        if (!used.name().isEmpty()
+            && !used.name().startsWith("$")
+            && relation(used.objectId(), reading) instanceof SchemaMember table) {
+          sink.add(
+              reading.database(),
+              reading.schema(view.name().schema()),
+              view.name().name(),
+              reading.database(),
+              reading.schema(table.name().schema()),
+              table.name().name(),
+              used.name());
+        }
+      }
+    }
+  }
+
+  static void viewRoutines(Reading reading, RowSink sink) {
+    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+      for (Reference used : references(view, reading).toList()) {
+        if (reading.catalog().function(used.objectId()) instanceof FunctionDefinition function) {
+          sink.add(
+              reading.database(),
+              reading.schema(view.name().schema()),
+              view.name().name(),
+              reading.database(),
+              reading.schema(function.name().schema()),
+              RoutineRows.specificName(function));
+        }
+      }
+    }
+  }
+
+  static void columnDomains(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+      for (ColumnDefinition column : table.visibleColumns()) {
+        if (reading.catalog().type(column.domainId()) instanceof TypeDefinition domain
+            && domain.dimensionsAbove(column.type()) == 0) {
+          sink.add(
+              reading.database(),
+              reading.schema(domain.name().schema()),
+              domain.name().name(),
+              reading.database(),
+              reading.schema(table.name().schema()),
+              table.name().name(),
+              column.name());
+        }
+      }
+    }
+  }
+
+  static void triggeredColumns(Reading reading, RowSink sink) {
+    for (TriggerDefinition trigger : reading.catalog().triggers()) {
+      QualifiedName table = reading.catalog().relationOf(trigger);
+      String schema = reading.schema(table.schema());
+      for (String column : trigger.columns()) {
+        sink.add(
+            reading.database(),
+            schema,
+            trigger.name(),
+            reading.database(),
+            schema,
+            table.name(),
+            column);
+      }
+    }
+  }
+}

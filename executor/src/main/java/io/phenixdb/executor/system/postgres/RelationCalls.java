@@ -1,0 +1,118 @@
+package io.phenixdb.executor.system.postgres;
+
+import io.phenixdb.planner.ViewTraits;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition.Event;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the catalog functions about the structure of the relation with an OID, which need not
+ * exist.
+ */
+record RelationCalls(CatalogObjects objects, long oid) {
+  private static final Map<Event, Long> EVENT_BITS =
+      Map.of(Event.UPDATE, 4L, Event.INSERT, 8L, Event.DELETE, 16L);
+
+  /** A partitioned table or a partition, with its own partitions. */
+  private record Node(long oid, @Nullable Partitioning below) {
+    Node(Partitioning.Partition partition) {
+      this(ObjectIds.of(partition.viewId()), partition.partitioning());
+    }
+  }
+
+  private long id() {
+    return oid - ObjectIds.FIRST_OWN;
+  }
+
+  /** From the partitioned table down to the relation; empty if it is in no partition tree. */
+  private List<Node> path() {
+    TableDefinition table =
+        objects.catalog().table(id()) instanceof TableDefinition own
+            ? own
+            : objects.catalog().partitioned(id());
+    if (table == null || !(table.partitioning() instanceof Partitioning top)) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.of(new Node(ObjectIds.of(table.id()), top)),
+            top.path(id()).stream().map(Node::new))
+        .toList();
+  }
+
+  @Nullable Long partitionRoot() {
+    return path().stream().findFirst().map(Node::oid).orElse(null);
+  }
+
+  List<List<String>> ancestors() {
+    return path().reversed().stream().map(node -> List.of(Long.toString(node.oid()))).toList();
+  }
+
+  /** Rows of relation, parent, whether it is a leaf, and level; breadth first. */
+  List<List<@Nullable String>> partitionTree() {
+    record Visit(Node node, @Nullable String parent, int level) {}
+    List<Node> path = path();
+    Deque<Visit> pending = new ArrayDeque<>();
+    if (!path.isEmpty()) {
+      pending.add(
+          new Visit(
+              path.getLast(),
+              path.size() < 2 ? null : Long.toString(path.get(path.size() - 2).oid()),
+              0));
+    }
+    List<List<@Nullable String>> rows = new ArrayList<>();
+    while (pending.poll() instanceof Visit next) {
+      String own = Long.toString(next.node().oid());
+      Partitioning below = next.node().below();
+      rows.add(
+          Arrays.<@Nullable String>asList(
+              own, next.parent(), Boolean.toString(below == null), Integer.toString(next.level())));
+      if (below != null) {
+        below
+            .partitions()
+            .forEach(child -> pending.add(new Visit(new Node(child), own, next.level() + 1)));
+      }
+    }
+    return rows;
+  }
+
+  long updatableEvents(boolean withTriggers) {
+    Catalog catalog = objects.catalog();
+    ViewDefinition view = catalog.view(id());
+    boolean all =
+        view == null
+            ? catalog.table(id()) instanceof TableDefinition table && table.query() == null
+            : ViewTraits.isUpdatable(view, catalog);
+    return EVENT_BITS.entrySet().stream()
+        .filter(bit ->
+            all
+                || (withTriggers
+                    && view != null
+                    && ViewTraits.hasInsteadOf(view, bit.getKey(), catalog)))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  @Nullable Long indexPosition(long columnNumber) {
+    if (!(objects.index(oid) instanceof TableIndex index)
+        || columnNumber < 1
+        || columnNumber > index.table().visibleColumns().size()) {
+      return null;
+    }
+    int position =
+        Stream.concat(index.keys().stream(), index.included().stream())
+            .toList()
+            .indexOf(index.table().visibleColumns().get((int) columnNumber - 1));
+    return position < 0 ? null : Long.valueOf(position + 1);
+  }
+}
