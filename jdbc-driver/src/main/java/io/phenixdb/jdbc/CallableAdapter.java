@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.CallableStatement;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLType;
@@ -26,6 +27,9 @@ final class CallableAdapter implements InvocationHandler {
 
   /** The registered types of the OUT parameters. */
   private final Map<Integer, Integer> types = new HashMap<>();
+
+  /** The cursors of the last execution that were asked for. */
+  private final Map<Integer, @Nullable ResultSet> cursors = new HashMap<>();
 
   private CallableAdapter(PhenixPreparedStatement statement, RoutineCall call) {
     this.statement = statement;
@@ -54,6 +58,9 @@ final class CallableAdapter implements InvocationHandler {
         && wanted.isInstance(proxy)) {
       return name.equals("unwrap") ? proxy : true;
     }
+    if (name.startsWith("execute") || name.equals("close")) {
+      closeCursors();
+    }
     if (name.equals("addBatch") && call.hasOutParameters()) {
       throw SqlErrors.unsupported("a batch of calls with OUT parameters");
     }
@@ -66,23 +73,39 @@ final class CallableAdapter implements InvocationHandler {
     }
   }
 
+  private void closeCursors() throws SQLException {
+    for (ResultSet rows : cursors.values()) {
+      if (rows != null) {
+        rows.close();
+      }
+    }
+    cursors.clear();
+  }
+
   private @Nullable Object invokeOwn(Method method, Object[] arguments)
       throws SQLException, ReflectiveOperationException {
     statement.checkOpen();
     if (method.getName().equals("wasNull")) {
       return call.outRow().cursor().wasNull();
     }
-    if (!(arguments[0] instanceof Integer index)) {
-      throw SqlErrors.unsupported("access to a parameter by its name");
+    int index =
+        arguments[0] instanceof Integer position
+            ? position
+            : call.indexOf((String) arguments[0], statement.owner);
+    Class<?>[] signature = method.getParameterTypes();
+    signature[0] = int.class;
+    if (method.getName().startsWith("set")) {
+      arguments[0] = index;
+      return PreparedStatement.class
+          .getMethod(method.getName(), signature)
+          .invoke(statement, arguments);
     }
     if (method.getName().equals("registerOutParameter")) {
       int type =
           arguments[1] instanceof Integer number
               ? number
               : TargetTypes.number((SQLType) arguments[1]);
-      if (type == Types.REF_CURSOR) {
-        throw SqlErrors.unsupported("a REF_CURSOR parameter");
-      }
+
       call.register(index);
       types.put(index, type);
       return null;
@@ -90,13 +113,26 @@ final class CallableAdapter implements InvocationHandler {
     int column = call.column(index);
     ResultSet row =
         PhenixResultSet.of(statement.owner, call.outRow().columns(), call.outRow().cursor());
+    if (method.getName().equals("getObject")
+        && isCursor(index, row, column)
+        && (arguments.length == 1 || ResultSet.class.equals(arguments[1]))) {
+      if (!cursors.containsKey(index)) {
+        cursors.put(index, RefCursors.fetch(statement.owner, row.getString(column)));
+      }
+      return cursors.get(index);
+    }
     if (method.getName().equals("getObject") && arguments.length == 1) {
       return asRegistered(row, column, types.getOrDefault(index, Types.OTHER));
     }
     arguments[0] = column;
-    return ResultSet.class
-        .getMethod(method.getName(), method.getParameterTypes())
-        .invoke(row, arguments);
+    return ResultSet.class.getMethod(method.getName(), signature).invoke(row, arguments);
+  }
+
+  private boolean isCursor(int index, ResultSet row, int column) throws SQLException {
+    int registered = types.getOrDefault(index, Types.OTHER);
+    return registered == Types.REF_CURSOR
+        || (registered == Types.OTHER
+            && row.getMetaData().getColumnType(column) == Types.REF_CURSOR);
   }
 
   private static @Nullable Object asRegistered(ResultSet row, int column, int type)

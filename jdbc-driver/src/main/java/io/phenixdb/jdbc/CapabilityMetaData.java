@@ -388,4 +388,9 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
   public boolean isWrapperFor(Class<?> wanted) {
     return wanted.isInstance(this);
   }
+
+  @Override
+  public boolean supportsRefCursors() {
+    return true;
+  }
 }

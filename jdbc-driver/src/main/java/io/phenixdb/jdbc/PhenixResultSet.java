@@ -100,6 +100,9 @@ class PhenixResultSet extends ReadingResultSet {
   public @Nullable Object getObject(int index) throws SQLException {
     Cursor.Accessor accessor = accessor(index);
     int exact = columns.columns.get(index - 1).type.id;
+    if (exact == Types.REF_CURSOR) {
+      return RefCursors.fetch(connection, accessor.getString());
+    }
     int reported = connection.reportedTypes().jdbcType(exact);
     if (reported == exact) {
       return accessor.getObject();

@@ -3,8 +3,12 @@ package io.phenixdb.jdbc.program;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,7 @@ public final class RoutineCall implements Program {
   private final List<Argument> arguments = new ArrayList<>();
   private final NavigableSet<Integer> outs = new TreeSet<>();
   private @Nullable Boolean procedure;
+  private @Nullable List<List<Object>> signatures;
   private Execution.@Nullable Rows outRow;
 
   /**
@@ -84,6 +89,52 @@ public final class RoutineCall implements Program {
     }
     if (outs.add(index)) {
       outRow = null;
+    }
+  }
+
+  /**
+   * The index of the parameter that is the argument for a name; 07009 unless there is exactly one.
+   */
+  public int indexOf(String name, Connection connection) throws SQLException {
+    if (signatures == null) {
+      signatures = parameterNames(connection);
+    }
+    Set<Integer> found = new TreeSet<>();
+    for (List<Object> names : signatures) {
+      for (int i = 0; i < arguments.size() && arguments.size() <= names.size(); i++) {
+        Argument argument = arguments.get(i);
+        if (argument.count() == 1
+            && String.valueOf(argument.name() == null ? names.get(i) : argument.name())
+                .equalsIgnoreCase(name)) {
+          found.add(argument.skipped() + 1);
+        }
+      }
+    }
+    if (found.size() != 1) {
+      throw SqlErrors.of(
+          SqlErrors.INVALID_INDEX,
+          "the call has "
+              + (found.isEmpty() ? "no" : "more than one")
+              + " parameter named "
+              + name);
+    }
+    return found.iterator().next();
+  }
+
+  private List<List<Object>> parameterNames(Connection connection) throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement(overloads("proargnames IS NOT NULL"))) {
+      List<@Nullable Object> values = nameAndSchema();
+      for (int i = 0; i < values.size(); i++) {
+        query.setObject(i + 1, values.get(i));
+      }
+      List<List<Object>> names = new ArrayList<>();
+      try (ResultSet rows = query.executeQuery()) {
+        while (rows.next()) {
+          names.add(Arrays.asList((Object[]) rows.getArray(1).getArray()));
+        }
+      }
+      return names;
     }
   }
 
@@ -173,23 +224,30 @@ public final class RoutineCall implements Program {
         KeyRequest.NONE);
   }
 
-  private boolean isProcedure(Steps steps) throws SQLException {
-    boolean qualified = nameEnd - nameStart > 1;
+  private List<@Nullable Object> nameAndSchema() {
     List<@Nullable Object> names = new ArrayList<>();
     names.add(text.name(nameEnd - 1));
-    if (qualified) {
+    if (nameEnd - nameStart > 1) {
       names.add(text.text(nameEnd - 3, nameEnd - 2));
     }
+    return names;
+  }
+
+  /**
+   * The query for the routines of this name that meet a condition; it takes {@link #nameAndSchema}.
+   */
+  private String overloads(String condition) {
+    return "SELECT proargnames FROM pg_catalog.pg_proc WHERE "
+        + condition
+        + " AND proname = ? AND "
+        + (nameEnd - nameStart > 1
+            ? "pronamespace = to_regnamespace(?)"
+            : "pg_function_is_visible(oid)");
+  }
+
+  private boolean isProcedure(Steps steps) throws SQLException {
     Execution.Rows found =
-        steps
-            .run(
-                "SELECT 1 FROM pg_catalog.pg_proc WHERE prokind = 'p' AND proname = ? AND "
-                    + (qualified
-                        ? "pronamespace = to_regnamespace(?)"
-                        : "pg_function_is_visible(oid)"),
-                names,
-                KeyRequest.NONE)
-            .rows();
+        steps.run(overloads("prokind = 'p'"), nameAndSchema(), KeyRequest.NONE).rows();
     return found != null && found.cursor().next();
   }
 }

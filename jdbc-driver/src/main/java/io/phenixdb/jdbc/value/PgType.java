@@ -89,6 +89,7 @@ public record PgType(String element, char category, int modifier, boolean array)
       case "bpchar", "char" -> Types.CHAR;
       case "varchar", "text", "name" -> Types.VARCHAR;
       case "bytea" -> Types.BINARY;
+      case "refcursor" -> Types.REF_CURSOR;
       case "date" -> Types.DATE;
       case "time", "timetz" -> Types.TIME;
       case "timestamp", "timestamptz" -> Types.TIMESTAMP;

@@ -48,9 +48,9 @@ class CallsAndScriptsTest extends BothUrls {
       assertEquals(0, call.getInt(1));
       assertTrue(call.wasNull());
       assertState("07009", () -> call.getInt(2));
-      assertState("0A000", () -> call.getInt("n"));
+      assertState("07009", () -> call.getInt("n"));
       assertState("0A000", call::addBatch);
-      assertState("0A000", () -> call.registerOutParameter(1, Types.REF_CURSOR));
+
       call.close();
       assertState("24000", () -> call.getInt(1));
       assertEquals(
@@ -206,6 +206,30 @@ class CallsAndScriptsTest extends BothUrls {
           rows(connection.createArrayOf("text", new String[] {"a", "b", "c"}).getResultSet(2, 1)));
       assertEquals(time, row.getObject(3, OffsetTime.class));
       assertEquals(5 * 3_600_000, Math.floorMod(row.getTime(3).getTime(), 86_400_000));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void cursorsAreResultSetsAndParametersHaveNames(String url) throws SQLException {
+    for (String each : List.of(url, with(url, "compatibility=postgresql"))) {
+      try (Connection connection = connect(each)) {
+        connection.setAutoCommit(false);
+        connection
+            .createStatement()
+            .execute(
+                "CREATE PROCEDURE numbers(last INT, OUT found_rows refcursor) LANGUAGE plpgsql AS 'BEGIN OPEN found_rows FOR SELECT generate_series(1, last); END'");
+        CallableStatement call = connection.prepareCall("{call numbers(?, ?)}");
+        call.registerOutParameter("found_rows", Types.REF_CURSOR);
+        call.setInt("last", 2);
+        call.execute();
+        assertEquals(List.of("1", "2"), rows((ResultSet) call.getObject(2)));
+        call.setInt("LAST", 5_000);
+        call.execute();
+        assertEquals(5_000, rows(call.getObject("found_rows", ResultSet.class)).size());
+        assertState("07009", () -> call.setInt("first", 1));
+        connection.rollback();
+      }
     }
   }
 }
