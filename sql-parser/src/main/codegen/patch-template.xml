@@ -1249,6 +1249,19 @@
       <replacevalue><![CDATA[e = ExpressionBeforeIn() { args.add(e); }
         <IN>]]></replacevalue>
     </change-template>
+    <change-template why="Decimal numbers may have underscores between their digits.">
+      <replacetoken><![CDATA[    | "."(["0"-"9"])+
+    >]]></replacetoken>
+      <replacevalue><![CDATA[    | "."(["0"-"9"])+
+    >
+|
+    < #GROUPED_DIGITS: (["0"-"9"])+ ("_" (["0"-"9"])+)* >
+|
+    < GROUPED_DECIMAL_LITERAL: <GROUPED_DIGITS> "." (<GROUPED_DIGITS>)? | "." <GROUPED_DIGITS> > {
+        matchedToken.kind = DECIMAL_NUMERIC_LITERAL;
+        matchedToken.image = matchedToken.image.replace("_", "");
+    }]]></replacevalue>
+    </change-template>
   </target>
 
   <target name="keep">

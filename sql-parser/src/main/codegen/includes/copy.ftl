@@ -13,7 +13,9 @@ Statement CopyTableStatement() :
 {
     <COPY> { s = span(); }
     (
-        <LPAREN> source = QueryOnly() <RPAREN>
+        <LPAREN>
+        ( LOOKAHEAD({ modificationAhead(1) }) source = ModificationStatement() | source = QueryOnly() )
+        <RPAREN>
         <TO> { from = false; }
     |
         source = CompoundIdentifier()

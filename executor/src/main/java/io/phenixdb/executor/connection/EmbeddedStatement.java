@@ -7,6 +7,7 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.command.StatementTag;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -140,9 +141,14 @@ final class EmbeddedStatement implements PreparedStatement {
 
   @Override
   public int recordFields() {
-    return plan.planned() instanceof PlannedStatement.Query query
-            && query.plan() instanceof PhysicalPlan.Records records
-        ? records.names().size()
-        : 1;
+    PhysicalPlan last =
+        switch (plan.planned()) {
+          case PlannedStatement.Query query -> query.plan();
+          case PlannedStatement.Modification change
+              when change.plan() instanceof ModifyPlan.WithModifications all ->
+              all.last();
+          default -> null;
+        };
+    return last instanceof PhysicalPlan.Records records ? records.names().size() : 1;
   }
 }

@@ -418,8 +418,7 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public DatetimeInput datetimeInput() {
     boolean standardSign = SettingDefinition.hasStandardSign(this::setting);
-    return new DatetimeInput(
-        session.zone(), session.dateOrder(), this::statementStart, standardSign);
+    return new DatetimeInput(session.zone(), session.dateOrder(), this::now, standardSign);
   }
 
   @Override

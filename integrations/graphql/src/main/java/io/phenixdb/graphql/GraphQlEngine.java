@@ -8,6 +8,7 @@ import graphql.GraphQL;
 import graphql.GraphQLError;
 import graphql.execution.DataFetcherExceptionHandlerParameters;
 import graphql.execution.DataFetcherExceptionHandlerResult;
+import graphql.parser.ParserOptions;
 import graphql.validation.QueryComplexityLimits;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
@@ -32,6 +33,11 @@ public final class GraphQlEngine implements GraphQlService {
   private static final System.Logger LOG = System.getLogger(GraphQlEngine.class.getName());
   private static final QueryComplexityLimits LIMITS =
       QueryComplexityLimits.newLimits().maxDepth(MAX_DEPTH).maxFieldsCount(MAX_FIELDS).build();
+
+  /** The default of 15,000 tokens is too few for the values that a statement may have. */
+  private static final ParserOptions PARSING =
+      ParserOptions.getDefaultOperationParserOptions()
+          .transform(options -> options.maxTokens(100_000));
 
   private final Cache<SchemaKey, GraphQL> schemas =
       Caffeine.newBuilder().maximumSize(CACHED_SCHEMAS).build();
@@ -65,6 +71,8 @@ public final class GraphQlEngine implements GraphQlService {
                     Map.of(
                         Execution.class,
                         new Execution(session, database.values(), request.timeoutMillis()),
+                        ParserOptions.class,
+                        PARSING,
                         QueryComplexityLimits.KEY,
                         LIMITS)));
     Map<String, @Nullable Object> response = new LinkedHashMap<>(result.toSpecification());

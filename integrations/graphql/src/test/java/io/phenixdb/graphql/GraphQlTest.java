@@ -103,6 +103,15 @@ class GraphQlTest {
   }
 
   @Test
+  void theQueryTextMayHoldALongListOfValues() throws Exception {
+    assertEquals(
+        1,
+        post("{ room(where: {id: {in: [" + "1 ".repeat(15_001) + "]}}) { id } }")
+            .findValues("id")
+            .size());
+  }
+
+  @Test
   void aFieldTakesOneStatementHoweverManyParentsItHas() throws Exception {
     sql(
         "INSERT INTO room SELECT x, 'room' FROM generate_series(10, 59) AS g(x)",

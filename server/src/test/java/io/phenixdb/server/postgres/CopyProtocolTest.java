@@ -158,4 +158,18 @@ class CopyProtocolTest {
       }
     }
   }
+
+  @Test
+  void theReturnedRowsOfAChangeAreCopied() throws Exception {
+    try (Connection connection = server.connect()) {
+      assertEquals(3, copy(connection).copyIn("COPY t FROM STDIN", new StringReader(ROWS)));
+      StringWriter text = new StringWriter();
+      assertEquals(
+          3,
+          copy(connection)
+              .copyOut("COPY (DELETE FROM t RETURNING 'gone', 1) TO STDOUT (FORMAT csv)", text));
+      assertEquals("gone,1\n".repeat(3), text.toString());
+    }
+    assertEquals("", rows());
+  }
 }

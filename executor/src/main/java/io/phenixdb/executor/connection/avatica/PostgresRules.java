@@ -28,6 +28,7 @@ final class PostgresRules {
     initial.set(SettingDefinition.CATALOG_NAMES, SettingDefinition.POSTGRESQL_NAMES);
     session.setClientDialect(Dialect.POSTGRESQL);
     initial.set(SettingDefinition.TIME_ZONE, TimeZones.toPostgres(zone));
+    initial.set(SettingDefinition.DATE_STYLE, "ISO, MDY");
     initial.set(SettingDefinition.SEARCH_PATH, "\"$user\", public");
   }
 

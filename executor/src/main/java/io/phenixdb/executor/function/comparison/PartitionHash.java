@@ -3,8 +3,14 @@ package io.phenixdb.executor.function.comparison;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -20,6 +26,7 @@ public final class PartitionHash {
   private static final long COMBINER = 0x49a0f4dd15e5a8e3L;
   private static final int INITIAL = 0x9e3779b9 + 3_923_095;
   private static final int BLOCK_BYTES = 12;
+  private static final int GROUP_DIGITS = 4;
   private static final long DAYS_BEFORE_2000 = 10_957;
   private static final long MICROS_BEFORE_2000 = DAYS_BEFORE_2000 * 86_400_000_000L;
   private static final int[] MIX_ROTATIONS = {4, 6, 8, 16, 19, 4};
@@ -35,12 +42,44 @@ public final class PartitionHash {
       long hash = 0;
       for (int i = 1; i < args.count(); i++) {
         if (!args.isNull(i, row)) {
-          hash ^=
-              new PartitionHash().of(bytes(args, i, row)) + COMBINER + (hash << 54) + (hash >>> 7);
+          hash ^= ofValue(args, i, row) + COMBINER + (hash << 54) + (hash >>> 7);
         }
       }
       out.appendLong(Long.remainderUnsigned(hash, args.longAt(0, row)));
     };
+  }
+
+  private static long ofValue(Arguments args, int argument, int row) {
+    DataType type = args.type(argument);
+    if (type.kind() == TypeKind.DECIMAL || type.is(ExtendedKind.NUMERIC)) {
+      return args.number(argument, row) instanceof BigDecimal finite ? ofNumber(finite) : SEED;
+    }
+    return new PartitionHash()
+        .of(
+            type.is(ExtendedKind.CITEXT)
+                ? ExtendedValues.key(args.value(argument, row))
+                : bytes(args, argument, row));
+  }
+
+  /** Hashes the significant digits in base 10,000 and the weight of the first, without the sign. */
+  private static long ofNumber(BigDecimal value) {
+    if (value.signum() == 0) {
+      return SEED - 1;
+    }
+    BigDecimal size = value.abs().stripTrailingZeros();
+    int fractionGroups = Math.ceilDiv(size.scale(), GROUP_DIGITS);
+    String digits =
+        size.setScale(GROUP_DIGITS * fractionGroups, RoundingMode.UNNECESSARY)
+            .unscaledValue()
+            .toString();
+    int groups = Math.ceilDiv(digits.length(), GROUP_DIGITS);
+    ByteBuffer key = ByteBuffer.allocate(groups * Short.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (int end = digits.length() - GROUP_DIGITS * (groups - 1);
+        key.hasRemaining();
+        end += GROUP_DIGITS) {
+      key.putShort(Short.parseShort(digits.substring(Math.max(0, end - GROUP_DIGITS), end)));
+    }
+    return new PartitionHash().of(key.array()) ^ (groups - fractionGroups - 1);
   }
 
   private static byte[] bytes(Arguments args, int argument, int row) {

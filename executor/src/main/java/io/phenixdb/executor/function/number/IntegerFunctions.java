@@ -98,10 +98,15 @@ final class IntegerFunctions {
       throw Errors.invalidArgument(
           "WIDTH_BUCKET needs two different finite bounds and at least one bucket");
     }
-    double share = (value - low) / (high - low);
+    double share =
+        Double.isFinite(high - low)
+            ? (value - low) / (high - low)
+            : (value / 2 - low / 2) / (high / 2 - low / 2);
     // The share of a value just outside the bounds can round to zero.
     boolean before = low < high ? value < low : value > low;
-    long bucket = before ? 0 : share >= 1 ? count + 1 : (long) Math.floor(share * count) + 1;
+    boolean after = low < high ? value >= high : value <= high;
+    long bucket =
+        before ? 0 : after ? count + 1 : Math.min(count, (long) Math.floor(share * count) + 1);
     Integers.check(bucket, DataType.INTEGER);
     return bucket;
   }

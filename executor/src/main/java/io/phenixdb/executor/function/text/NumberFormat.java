@@ -111,7 +111,10 @@ final class NumberFormat {
   /** A number in this format; digits become # where there are too few places. */
   String write(BigDecimal value) {
     if (has("RN")) {
-      return roman(value);
+      return parts.stream()
+              .anyMatch(part -> part.name().equals("RN") && part.written().equals("rn"))
+          ? roman(value).toLowerCase(Locale.ROOT)
+          : roman(value);
     }
     if (has("EEEE")) {
       return exponential(value);

@@ -170,6 +170,7 @@ final class AggregateBinder {
     }
     return switch (name) {
       case "COUNT" -> count();
+      case "SUM" -> sum();
       case "AVG" -> average();
       case "RANGE_AGG", "RANGE_INTERSECT_AGG" ->
           binder.call("$" + name, syntax.call(), plain("ARRAY_AGG", arguments));
@@ -263,6 +264,14 @@ final class AggregateBinder {
                     filter,
                     orderOf(row),
                     make.type(make.arrayOf(row.getType()), true))));
+  }
+
+  private RexNode sum() {
+    RexNode sum = plain("SUM", arguments);
+    return binder.coercion().dialect().isPostgres()
+            && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL
+        ? binder.coercion().convert(sum, DataType.REAL)
+        : sum;
   }
 
   /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */

@@ -5,12 +5,17 @@ import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.UUID;
+import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
 import org.apache.calcite.sql.SqlBinaryStringLiteral;
@@ -46,10 +51,7 @@ final class LiteralBinder {
           coercion.literals().number(number.getValueAs(BigDecimal.class), false);
       case SqlNumericLiteral number ->
           read(number.getValueAs(BigDecimal.class).toString(), DataType.DOUBLE, number);
-      case SqlIntervalLiteral interval ->
-          coercion
-              .literals()
-              .interval(IntervalLiterals.value(interval), interval.getTypeName().isYearMonth());
+      case SqlIntervalLiteral interval -> interval(interval);
       case SqlUnknownLiteral typed -> tagged(typed);
       case SqlAbstractDateTimeLiteral moment ->
           read(
@@ -59,6 +61,45 @@ final class LiteralBinder {
       case SqlBinaryStringLiteral bytes -> binary(bytes);
       default -> other(literal);
     };
+  }
+
+  /**
+   * PostgreSQL applies a leading minus to the days alone, and reads SECOND(2) as two fractional
+   * digits.
+   */
+  private RexNode interval(SqlIntervalLiteral literal) {
+    IntervalText fields = IntervalLiterals.value(literal);
+    if (coercion.dialect().isPostgres()) {
+      SqlIntervalLiteral.IntervalValue written =
+          literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
+      SqlIntervalQualifier qualifier = written.getIntervalQualifier();
+      if (qualifier.getStartUnit() == TimeUnit.DAY
+          && written.getSign() > 0
+          && written.getIntervalLiteral().strip().startsWith("-")
+          && fields.micros() < 0) {
+        Duration time = Duration.of(-fields.micros(), ChronoUnit.MICROS);
+        return coercion
+            .literals()
+            .interval(
+                String.format(
+                    Locale.ROOT,
+                    "-%d %d:%02d:%02d.%06d",
+                    -fields.days(),
+                    time.toHours(),
+                    time.toMinutesPart(),
+                    time.toSecondsPart(),
+                    time.toNanosPart() / 1000),
+                literal,
+                false);
+      }
+      int digits = qualifier.getStartPrecisionPreservingDefault();
+      if (qualifier.getStartUnit() == TimeUnit.SECOND
+          && qualifier.useDefaultFractionalSecondPrecision()
+          && digits >= 0) {
+        fields = fields.roundedTo(Math.min(digits, DatetimeField.MAX_SCALE));
+      }
+    }
+    return coercion.literals().interval(fields, literal.getTypeName().isYearMonth());
   }
 
   private RexNode other(SqlLiteral literal) {

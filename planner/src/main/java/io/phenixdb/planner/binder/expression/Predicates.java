@@ -7,7 +7,6 @@ import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Untyped;
-import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -223,7 +222,7 @@ final class Predicates {
 
   private RexNode inArray(
       RexNode value, SqlKind comparison, boolean all, RexNode given, SqlNode place) {
-    RexNode array = typeOf(value).component() == null ? flattened(given) : given;
+    RexNode array = typeOf(value).component() == null ? make.flattened(given) : given;
     if (!Expressions.isFlexible(array) && array.getType().getComponentType() == null) {
       throw StatementErrors.at(
           place,
@@ -236,18 +235,6 @@ final class Predicates {
     }
     RexNode contains = binder.call("ARRAY_CONTAINS", place, array, value);
     return all ? make.not(contains) : contains;
-  }
-
-  /** A scalar is compared with the elements of all dimensions. */
-  private RexNode flattened(RexNode array) {
-    DataType element = typeOf(array).component();
-    if (element == null || element.component() == null) {
-      return array;
-    }
-    while (element.component() != null) {
-      element = element.component();
-    }
-    return make.call(ArrayFunction.ARRAY_FLATTENED, DataType.array(element), array);
   }
 
   private RexNode like(SqlCall call, Scope scope) {

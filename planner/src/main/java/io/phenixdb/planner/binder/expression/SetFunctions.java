@@ -7,7 +7,9 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.NamedNotation;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
@@ -191,7 +193,14 @@ public final class SetFunctions {
     if (element == null) {
       throw OverloadResolver.undefined("UNNEST", List.of(given), place, null);
     }
-    return new Result(array, List.of("unnest"), List::of);
+    // The rows of an interpreted function may be arrays themselves.
+    boolean ofRows =
+        BuiltinOperator.functionOf(array) instanceof InterpretedFunction function
+            && function.shape() == InterpretedFunction.Shape.VALUES;
+    return new Result(
+        binder.coercion().dialect().isPostgres() && !ofRows ? make.flattened(array) : array,
+        List.of("unnest"),
+        List::of);
   }
 
   /** Rows that are arrays of texts; each column is given as its name and its type. */

@@ -57,7 +57,10 @@ public final class CatalogForms {
                         && !(Untyped.of(call.get(0)) instanceof Untyped untyped
                             && untyped.text() == null)
                     ? functions.make().text("unknown")
-                    : null));
+                    : functions.coercion().dialect().isPostgres()
+                        ? functions.declared(
+                            call.to(call.name(), functions.make().flattened(call.get(0))))
+                        : null));
     for (String type :
         List.of("regclass", "regtype", "regproc", "regprocedure", "regnamespace", "regrole")) {
       forms.put(
@@ -176,7 +179,13 @@ public final class CatalogForms {
         : functions
             .make()
             .text(
-                Identifiers.text(sequence.name().schema())
+                Identifiers.text(
+                        context.dialect().isPostgres()
+                                && context
+                                    .schemaNamed(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
+                                    .equals(sequence.name().schema())
+                            ? PlanningContext.POSTGRES_DEFAULT_SCHEMA
+                            : sequence.name().schema())
                     + "."
                     + Identifiers.text(sequence.name().name()));
   }

@@ -58,8 +58,19 @@ public final class CommonTypes {
               ? common
               : require(common, value.getType(), construct, place);
     }
-    RelDataType result = Objects.requireNonNull(common);
+    RelDataType result =
+        staysReal(typed) ? make.type(DataType.REAL, false) : Objects.requireNonNull(common);
     return typed.stream().map(value -> coercion.convert(value, result)).toList();
+  }
+
+  /** In PostgreSQL's dialect, exact numbers beside a REAL become REAL. */
+  private boolean staysReal(List<RexNode> values) {
+    return coercion.dialect().isPostgres()
+        && values.stream().anyMatch(value -> typeOf(value).kind() == TypeKind.REAL)
+        && values.stream()
+            .allMatch(value ->
+                Expressions.isFlexible(value)
+                    || (typeOf(value).isNumeric() && typeOf(value).kind() != TypeKind.DOUBLE));
   }
 
   /** Types the untyped values. If a string is no scalar of the type, all strings stay text. */

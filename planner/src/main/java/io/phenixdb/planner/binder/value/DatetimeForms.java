@@ -36,16 +36,8 @@ final class DatetimeForms {
     forms.put("DAYOFMONTH", part("DAY", 0));
     forms.put("DAYOFYEAR", part("DOY", 0));
     forms.put("DAYOFWEEK", part("DOW", 1));
-    forms.put(
-        "FLOOR",
-        Form.of(
-            2,
-            (functions, call) -> functions.call(call.to("DATE_TRUNC", call.get(1), call.get(0)))));
-    forms.put(
-        "CEIL",
-        Form.of(
-            2,
-            (functions, call) -> functions.call(call.to("DATE_CEIL", call.get(1), call.get(0)))));
+    forms.put("FLOOR", toUnit("DATE_TRUNC"));
+    forms.put("CEIL", toUnit("DATE_CEIL"));
     forms.put(
         "TIMESTAMPADD",
         Form.of(
@@ -64,9 +56,9 @@ final class DatetimeForms {
     forms.put("MAKE_INTERVAL", DatetimeForms::interval);
     forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
     forms.put("TIMESTAMPTZ", DatetimeForms::instant);
+    forms.put("CURRENT_TIME", DatetimeForms::currentTime);
     forms.put("OVERLAPS", Form.of(4, DatetimeForms::overlaps));
-    for (String name :
-        List.of("CURRENT_TIME", "LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP")) {
+    for (String name : List.of("LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP")) {
       forms.put(name, Form.of(1, DatetimeForms::withPrecision));
     }
   }
@@ -272,6 +264,23 @@ final class DatetimeForms {
                 List.of(
                     before.apply(starts.get(1), starts.get(0)),
                     before.apply(starts.get(0), stops.get(1))))));
+  }
+
+  /** {@code FLOOR(moment TO unit)} and its kin, which also round numbers. */
+  private static Form toUnit(String function) {
+    return (functions, call) ->
+        call.size() == 2
+            ? functions.call(call.to(function, call.get(1), call.get(0)))
+            : ValueForms.rounded(functions, call);
+  }
+
+  /** In PostgreSQL's dialect it has the session's offset. */
+  private static RexNode currentTime(Functions functions, Call call) {
+    return functions.coercion().dialect().isPostgres()
+        ? functions
+            .coercion()
+            .convert(functions.call(call.renamed("CURRENT_TIMESTAMP")), DataType.TIMETZ)
+        : functions.call(call.renamed("LOCALTIME"));
   }
 
   /** {@code CURRENT_TIMESTAMP(3)} and its kin. */

@@ -130,6 +130,18 @@ public final class Expressions {
     return type.isNullable() == nullable ? type : types.createTypeWithNullability(type, nullable);
   }
 
+  /** The elements of all dimensions of an array, in one dimension. */
+  public RexNode flattened(RexNode array) {
+    DataType element = typeOf(array).component();
+    if (element == null || element.component() == null) {
+      return array;
+    }
+    while (element.component() != null) {
+      element = element.component();
+    }
+    return call(ArrayFunction.ARRAY_FLATTENED, DataType.array(element), array);
+  }
+
   /** The type of arrays of a type. */
   public RelDataType arrayOf(RelDataType element) {
     return types.createArrayType(type(element, true), -1);

@@ -8,8 +8,11 @@ import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Gives PostgreSQL's clients its texts of the values that the console writes in another way.
@@ -21,6 +24,10 @@ final class PostgresTexts {
       Set.of(
           "TO_JSON",
           "TO_JSONB",
+          "JSON_ARRAY_OF",
+          "JSONB_ARRAY_OF",
+          "JSON_OBJECT_OF",
+          "JSONB_OBJECT_OF",
           "JSON_BUILD_ARRAY",
           "JSONB_BUILD_ARRAY",
           "JSON_BUILD_OBJECT",
@@ -69,7 +76,40 @@ final class PostgresTexts {
             || type.is(ExtendedKind.INET))) {
       return of(coercion.make(), value);
     }
-    return isInterval(type) ? coercion.convert(value, DataType.VARCHAR) : value;
+    if (isInterval(type)) {
+      return coercion.convert(value, DataType.VARCHAR);
+    }
+    return !asText && coercion.dialect().isPostgres() ? withExactNumbers(coercion, value) : value;
+  }
+
+  /**
+   * Turns floating-point numbers into the NUMERIC of their text, which JSON has as 1 and not as
+   * 1.0.
+   */
+  private static RexNode withExactNumbers(Coercion coercion, RexNode value) {
+    Expressions make = coercion.make();
+    DataType type = Expressions.typeOf(value);
+    if (Objects.requireNonNullElse(type.component(), type).layout() == Layout.DOUBLE) {
+      return coercion.convert(
+          of(make, value),
+          type.component() == null ? DataType.NUMERIC : DataType.array(DataType.NUMERIC));
+    }
+    if (type.row() == null
+        || type.parts().noneMatch(part -> part.layout() == Layout.DOUBLE)
+        || !RexUtil.isDeterministic(value)
+        || RexUtil.SubQueryFinder.find(value) != null) {
+      return value;
+    }
+    Rows rows = new Rows(coercion);
+    RexNode row =
+        rows.row(
+            Rows.names(value),
+            Objects.requireNonNull(rows.fields(value)).stream()
+                .map(field -> withExactNumbers(coercion, field))
+                .toList());
+    return value.getType().isNullable()
+        ? make.when(make.test(SqlStdOperatorTable.IS_NOT_NULL, value), row)
+        : row;
   }
 
   private static boolean isInterval(DataType type) {

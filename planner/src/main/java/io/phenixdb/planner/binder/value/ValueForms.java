@@ -91,21 +91,7 @@ final class ValueForms {
                     ? ofNumerics(functions, call)
                     : null));
     for (String name : List.of("ROUND", "TRUNC")) {
-      forms.put(
-          name,
-          Form.of(
-              2,
-              (functions, call) ->
-                  functions.coercion().dialect().isPostgres()
-                          && (Casts.isInteger(call.type(0))
-                              || call.type(0).kind() == TypeKind.DECIMAL)
-                          && !hasDigits(call)
-                      ? functions.declared(
-                          call.to(
-                              name,
-                              functions.coercion().convert(call.get(0), DataType.NUMERIC),
-                              call.get(1)))
-                      : null));
+      forms.put(name, ValueForms::rounded);
     }
     for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
       forms.put(name, ValueForms::exactly);
@@ -131,6 +117,27 @@ final class ValueForms {
                           false,
                           call.place())));
     }
+  }
+
+  /**
+   * PostgreSQL rounds an integer as a double, so that a division of the result keeps its fraction.
+   * With a number of digits, it rounds as a NUMERIC.
+   */
+  static @Nullable RexNode rounded(Functions functions, Call call) {
+    Coercion coercion = functions.coercion();
+    if (!coercion.dialect().isPostgres()) {
+      return null;
+    }
+    if (call.size() == 1 && Casts.isInteger(call.type(0))) {
+      return functions.declared(
+          call.to(call.name(), coercion.convert(call.get(0), DataType.DOUBLE)));
+    }
+    return call.size() == 2
+            && (Casts.isInteger(call.type(0)) || call.type(0).kind() == TypeKind.DECIMAL)
+            && !hasDigits(call)
+        ? functions.declared(
+            call.to(call.name(), coercion.convert(call.get(0), DataType.NUMERIC), call.get(1)))
+        : null;
   }
 
   /** Arguments: value, lengths. Several dimensions are calls within each other. */

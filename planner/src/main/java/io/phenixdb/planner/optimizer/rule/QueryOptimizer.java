@@ -192,7 +192,7 @@ public final class QueryOptimizer {
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
         new FilterPushdownRule(),
-        CoreRules.FILTER_AGGREGATE_TRANSPOSE,
+        FilterBelowGroups.RULE,
         CoreRules.FILTER_SET_OP_TRANSPOSE,
         CoreRules.FILTER_MERGE,
         CoreRules.PROJECT_MERGE,

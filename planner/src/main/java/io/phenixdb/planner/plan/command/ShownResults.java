@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Results as clients read them: the values of enumerations are texts, their labels. Stateless. */
 public final class ShownResults {
@@ -37,10 +38,14 @@ public final class ShownResults {
 
   /** The same for what a modification returns. */
   public static Modification of(Modification statement) {
+    return isShown(statement.plan().columns())
+        ? statement
+        : followedBy(statement, ShownResults::of);
+  }
+
+  /** A modification whose returned rows pass through further operators. */
+  public static Modification followedBy(Modification statement, UnaryOperator<Query> operators) {
     ModifyPlan plan = statement.plan();
-    if (isShown(plan.columns())) {
-      return statement;
-    }
 
     List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
     PhysicalPlan last = plan;
@@ -52,10 +57,12 @@ public final class ShownResults {
       parts.add(new PhysicalPlan.NamedQuery(CHANGED, last));
       last = new PhysicalPlan.WorkingTable(CHANGED, last.columns(), plan.notes());
     }
-    ModifyPlan shown =
+    Query result = operators.apply(new Query(last, statement.columns(), statement.parameters()));
+    return new Modification(
         new ModifyPlan.WithModifications(
-            parts, converted(last), shown(plan.columns()), plan.notes());
-    return new Modification(shown, columns(statement.columns()), statement.parameters());
+            parts, result.plan(), result.plan().columns(), plan.notes()),
+        result.columns(),
+        statement.parameters());
   }
 
   private static boolean isShown(List<PlanColumn> columns) {

@@ -61,6 +61,7 @@ public final class StatementTag {
       case ModifyPlan.Delete ignored -> "DELETE";
       case ModifyPlan.Merge ignored -> MERGE;
       case ModifyPlan.WithModifications with -> modification(with.last());
+      case PhysicalPlan.Records records -> copy(records);
 
       default -> SELECT;
     };

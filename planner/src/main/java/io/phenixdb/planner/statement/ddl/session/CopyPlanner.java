@@ -20,6 +20,8 @@ import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
+import io.phenixdb.planner.statement.dml.ModificationPlanner;
+import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -61,6 +63,16 @@ public record CopyPlanner(DdlScope scope) {
           "write COPY (SELECT ... WHERE ...) TO");
     }
     SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement);
+    if (scope.queries() instanceof StatementScope statementScope
+        && ModificationPlanner.plan(source, statementScope)
+            instanceof PlannedStatement.Modification change) {
+      if (file != null || change.columns().isEmpty()) {
+        throw StatementErrors.unsupported(
+            source, "COPY of a statement that changes rows needs RETURNING and TO STDOUT", null);
+      }
+      return ShownResults.followedBy(
+          change, rows -> records(ShownResults.of(rows), format, new FileOptions(options)));
+    }
     PlannedStatement.Query query = ShownResults.of(scope.queries().query(source));
     return file == null
         ? records(query, format, new FileOptions(options))

@@ -5,6 +5,7 @@ import io.phenixdb.parser.ddl.LikeTable.Part;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -16,7 +17,10 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +50,44 @@ final class LikePlanner {
     this.scope = scope;
     this.draft = draft;
     this.like = like;
-    this.source = PartitionedRelation.of(like.table(), scope);
+    this.source = source(like.table(), scope);
     this.model = source.table();
-    new AccessCheck(scope.context()).require(Privilege.SELECT, model);
+  }
+
+  /** A view stands for a table with its columns and no constraints. */
+  private static PartitionedRelation source(SqlIdentifier name, DdlScope scope) {
+    AccessCheck access = new AccessCheck(scope.context());
+    if (scope.names().findTable(name) == null
+        && scope.names().find(name, scope.catalog()::view) instanceof ViewDefinition view
+        && scope.catalog().partitioned(view.id()) == null) {
+      access.require(Privilege.SELECT, view);
+      List<ColumnDefinition> columns = new ArrayList<>();
+      scope
+          .queries()
+          .columns(Selects.all(name))
+          .forEach(column ->
+              columns.add(
+                  new ColumnDefinition(
+                      columns.size() + 1,
+                      column.label(),
+                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type(),
+                      true)));
+      return new PartitionedRelation(
+          new TableDefinition(
+              scope.newId(),
+              view.name(),
+              columns,
+              null,
+              List.of(),
+              List.of(),
+              List.of(),
+              null,
+              null),
+          null);
+    }
+    PartitionedRelation table = PartitionedRelation.of(name, scope);
+    access.require(Privilege.SELECT, table.table());
+    return table;
   }
 
   /**

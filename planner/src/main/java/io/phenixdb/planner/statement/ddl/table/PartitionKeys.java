@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class PartitionKeys {
           TypeKind.SMALLINT,
           TypeKind.INTEGER,
           TypeKind.BIGINT,
+          TypeKind.DECIMAL,
           TypeKind.DATE,
           TypeKind.TIME,
           TypeKind.TIMESTAMP,
@@ -73,7 +75,9 @@ public final class PartitionKeys {
             byHash,
             expressions);
     for (DataType type : byHash ? types(partitioning, table, scope) : List.<DataType>of()) {
-      if (!HASHED.contains(type.kind())) {
+      if (!HASHED.contains(type.kind())
+          && !type.is(ExtendedKind.NUMERIC)
+          && !type.is(ExtendedKind.CITEXT)) {
         throw StatementErrors.unsupported(
             clause,
             "PARTITION BY HASH is not supported for type " + type,
