@@ -165,6 +165,7 @@ final class Interpreter {
               .findFirst()
               .orElseThrow(() -> error);
       undo.run();
+      statements.invalidate();
       Scope inner = scope.inner("");
       inner.declare("sqlstate", Value.of(error.code()));
       inner.declare("sqlerrm", Value.of(error.getMessage()));
@@ -470,5 +471,6 @@ final class Interpreter {
           "invalid transaction termination: only a procedure or DO may end the transaction, outside of blocks with EXCEPTION and without SECURITY DEFINER or SET");
     }
     host.endTransaction(commit);
+    statements.invalidate();
   }
 }

@@ -26,6 +26,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -44,6 +45,12 @@ final class Statements {
 
   /** Whether the snapshot of the calling statement has been saved. */
   private boolean saved;
+
+  /** The expressions that have run since the last statement, which may change what they mean. */
+  private final Map<Sql, ScalarExpression> expressions = new IdentityHashMap<>(2);
+
+  /** Valid for as long as those expressions. */
+  private @Nullable ExecutionContext context;
 
   /** Ends {@link #withOwnSnapshots}. */
   interface SnapshotScope extends AutoCloseable {
@@ -82,6 +89,7 @@ final class Statements {
    */
   SnapshotScope withOwnSnapshots() {
     ownSnapshots = frame.writes();
+    invalidate();
     return () -> {
       ownSnapshots = false;
       if (saved) {
@@ -101,7 +109,16 @@ final class Statements {
 
   /** A context for conversions and temporary rows. */
   ExecutionContext context() {
-    return host.execution(new @Nullable Object[0]);
+    if (context == null) {
+      context = host.execution(new @Nullable Object[0]);
+    }
+    return context;
+  }
+
+  /** Called when settings, definitions or the transaction may have changed. */
+  void invalidate() {
+    expressions.clear();
+    context = null;
   }
 
   DeclaredType type(String text) {
@@ -123,6 +140,19 @@ final class Statements {
 
   /** The value of an expression. */
   Value value(Sql expression, Scope scope) {
+    ScalarExpression simple = expressions.get(expression);
+    if (simple == null || simple.scope() != scope) {
+      RoutineCache.Prepared known = cache.find(frame.owner(), expression, frame.planning(host));
+      simple = known == null ? null : ScalarExpression.of(known, scope);
+      if (simple == null) {
+        return queriedValue(expression, scope);
+      }
+      expressions.put(expression, simple);
+    }
+    return simple.evaluate(context());
+  }
+
+  private Value queriedValue(Sql expression, Scope scope) {
     Row row = row(expression, scope);
     if (row.width() != 1) {
       throw new DatabaseException(
@@ -233,6 +263,14 @@ final class Statements {
   }
 
   private Done run(Sql sql, Scope scope, Receiver receiver) {
+    try {
+      return runOrRerun(sql, scope, receiver);
+    } finally {
+      invalidate();
+    }
+  }
+
+  private Done runOrRerun(Sql sql, Scope scope, Receiver receiver) {
     PlanningContext planning = frame.planning(host);
     RoutineCache.Prepared known = cache.find(frame.owner(), sql, planning);
     if (!ownSnapshots

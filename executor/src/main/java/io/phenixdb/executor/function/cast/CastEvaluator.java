@@ -7,8 +7,10 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
+import org.jspecify.annotations.Nullable;
 
 /** A conversion of a column to another type. */
 public final class CastEvaluator implements Evaluator {
@@ -86,5 +88,12 @@ public final class CastEvaluator implements Evaluator {
       // Conversions append only what they have computed in full.
       out.appendNull();
     }
+  }
+
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    return retype && type.layout() == Layout.LONG
+        ? operand.value(context)
+        : Evaluator.super.value(context);
   }
 }

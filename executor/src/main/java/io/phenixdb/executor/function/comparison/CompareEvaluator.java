@@ -88,6 +88,17 @@ public final class CompareEvaluator implements Evaluator {
   }
 
   @Override
+  public @Nullable Object value(EvaluationContext context) {
+    if (left.type().layout() != Layout.LONG || right.type().layout() != Layout.LONG) {
+      return Evaluator.super.value(context);
+    }
+    Object first = left.value(context);
+    return right.value(context) instanceof Long b && first instanceof Long a
+        ? (Object) (operator.holds(a.compareTo(b)) ? 1L : 0L)
+        : null;
+  }
+
+  @Override
   public int filter(Batch input, int[] positions, int count, EvaluationContext context) {
     boolean typed = left.type().kind() != TypeKind.NULL && right.type().kind() != TypeKind.NULL;
     if (!typed || !(left instanceof ColumnEvaluator) || !right.constant() || count == 0) {

@@ -54,6 +54,28 @@ public record IntegerArithmetic(
     return new LongColumn(type, out, nulls, size);
   }
 
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    Object first = left.value(context);
+    if (!(right.value(context) instanceof Long b) || !(first instanceof Long a)) {
+      return null;
+    }
+    if (b == 0
+        && (operation == ArithmeticOperation.DIVIDE || operation == ArithmeticOperation.MODULO)) {
+      throw Errors.divisionByZero();
+    }
+    long result =
+        switch (operation) {
+          case ADD -> a + b;
+          case SUBTRACT -> a - b;
+          case MULTIPLY -> a * b;
+          case DIVIDE -> a / b;
+          case MODULO -> a % b;
+        };
+    verify(a, b, result);
+    return result;
+  }
+
   private boolean add(long[] a, long[] b, long[] out) {
     long min = Integers.min(type);
     long max = Integers.max(type);
@@ -118,18 +140,22 @@ public record IntegerArithmetic(
   private void verify(long[] a, long[] b, long[] out, long @Nullable [] nulls) {
     for (int i = 0; i < out.length; i++) {
       if (!NullBits.isNull(nulls, i)) {
-        boolean overflow =
-            switch (operation) {
-              case ADD -> ((a[i] ^ out[i]) & (b[i] ^ out[i])) < 0;
-              case SUBTRACT -> ((a[i] ^ b[i]) & (a[i] ^ out[i])) < 0;
-              case MULTIPLY -> Math.multiplyHigh(a[i], b[i]) != out[i] >> 63;
-              case DIVIDE -> a[i] == Long.MIN_VALUE && b[i] == -1;
-              case MODULO -> false;
-            };
-        if (overflow || out[i] < Integers.min(type) || out[i] > Integers.max(type)) {
-          throw Errors.resultOutOfRange(a[i] + symbol() + b[i], type);
-        }
+        verify(a[i], b[i], out[i]);
       }
+    }
+  }
+
+  private void verify(long a, long b, long result) {
+    boolean overflow =
+        switch (operation) {
+          case ADD -> ((a ^ result) & (b ^ result)) < 0;
+          case SUBTRACT -> ((a ^ b) & (a ^ result)) < 0;
+          case MULTIPLY -> Math.multiplyHigh(a, b) != result >> 63;
+          case DIVIDE -> a == Long.MIN_VALUE && b == -1;
+          case MODULO -> false;
+        };
+    if (overflow || result < Integers.min(type) || result > Integers.max(type)) {
+      throw Errors.resultOutOfRange(a + symbol() + b, type);
     }
   }
 

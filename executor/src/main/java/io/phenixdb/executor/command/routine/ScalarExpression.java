@@ -1,0 +1,50 @@
+package io.phenixdb.executor.command.routine;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.CompiledPlan;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An expression that only computes with variables, bound to those of one scope. It is evaluated
+ * without running a statement. Confined to one call.
+ */
+record ScalarExpression(
+    Evaluator evaluator, DataType type, Scope scope, List<Variable.Scalar> variables) {
+
+  /** Null if the statement is anything else, or if it reads a record, whose type may change. */
+  static @Nullable ScalarExpression of(RoutineCache.Prepared prepared, Scope scope) {
+    if (prepared.readsTables()
+        || prepared.callsRoutine()
+        || !(prepared.query() instanceof CompiledPlan query)
+        || !(query.onlyValue() instanceof Evaluator evaluator)) {
+      return null;
+    }
+    List<DataType> wanted = prepared.plan().statement().parameters();
+    List<Variable.Scalar> variables = new ArrayList<>();
+    for (EmbeddedPlan.Binding binding : prepared.plan().bindings()) {
+      if (binding.names().size() > 1
+          || variables.size() >= wanted.size()
+          || !(scope.find(binding.names()) instanceof Variable.Scalar variable)
+          || !variable.type().equals(binding.type())
+          || !variable.type().type().equals(wanted.get(variables.size()))) {
+        return null;
+      }
+      variables.add(variable);
+    }
+    return new ScalarExpression(
+        evaluator, prepared.type().fields().getFirst().type(), scope, variables);
+  }
+
+  Value evaluate(ExecutionContext context) {
+    @Nullable Object[] values = new Object[variables.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = variables.get(i).get().boxed();
+    }
+    return new Value(type, evaluator.value(context.with(values)));
+  }
+}
