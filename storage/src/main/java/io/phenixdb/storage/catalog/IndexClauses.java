@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * models. An index serves both directions, so the order of a key changes nothing else.
  *
  * @param method the access method as written; null for btree and for a gin index that is built
- * @param unbuilt whether the index has only a definition, since nothing implements its method
+ * @param unbuilt whether it has no ordered index; it may have {@link
+ *     IndexDefinition#intervalIndexes}
  * @param keys one for each key column; empty if all are {@link Key#PLAIN}
  * @param included ordinals of the columns of INCLUDE
  * @param parameters those of WITH

@@ -1,7 +1,11 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.index.key.IntervalKey;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.runtime.protocol.WireName;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +88,43 @@ public record IndexDefinition(
   /** Whether it is an inverted index, as {@code USING gin} creates over JSON and arrays. */
   public boolean isInverted(TableDefinition table) {
     return table.columns().get(columns.getFirst()).isIndexTerms();
+  }
+
+  /**
+   * The interval indexes of a gist index or an exclusion constraint over a range or a network. The
+   * first has the columns that are compared for equality before the interval. If there are any, the
+   * second has the interval alone.
+   */
+  public List<IndexPrefix> intervalIndexes(TableDefinition table) {
+    List<Integer> equal = new ArrayList<>();
+    List<Integer> last = new ArrayList<>();
+    boolean gist =
+        constraint != null
+            || (traits().unbuilt()
+                && Set.of("gist", "spgist").contains(String.valueOf(traits().method())));
+    for (int i = 0; gist && i < columns.size(); i++) {
+      ColumnDefinition column = table.columns().get(columns.get(i));
+      boolean interval = IntervalKey.supports(column.type());
+      if (column.isIndexCondition()) {
+        last.addAll(last.isEmpty() ? List.of() : columns.subList(i, i + 1));
+      } else if (constraint == null
+          ? !interval && KeyEncoder.preservesOrder(column.type())
+          : constraint.operators().get(i) == IndexConstraint.Operator.EQUAL) {
+        equal.add(columns.get(i));
+      } else if (interval
+          && last.isEmpty()
+          && (constraint == null
+              || constraint.operators().get(i) == IndexConstraint.Operator.OVERLAPS)) {
+        last.add(columns.get(i));
+      }
+    }
+    equal.addAll(last);
+    return last.isEmpty()
+        ? List.of()
+        : Stream.of(equal, last)
+            .distinct()
+            .map(each -> new IndexPrefix(each, description(), true))
+            .toList();
   }
 
   /** The SQL text of what rows must satisfy to be in it; null for an index of all rows. */

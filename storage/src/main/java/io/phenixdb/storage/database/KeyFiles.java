@@ -155,7 +155,8 @@ final class KeyFiles implements SavedKeys {
   }
 
   private static List<String> types(StoredIndex index) {
-    return index.columns().types().stream().map(Object::toString).toList();
+    String suffix = index.columns().isInterval() ? " (interval)" : "";
+    return index.columns().types().stream().map(type -> type + suffix).toList();
   }
 
   private long frozenBelow(long tableId) {

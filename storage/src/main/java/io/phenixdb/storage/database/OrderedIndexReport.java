@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -9,6 +10,7 @@ import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
+import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +28,17 @@ final class OrderedIndexReport {
     for (TableDefinition table : catalog.tables().values()) {
       for (IndexDefinition index : catalog.indexesOf(table.id())) {
         if (index.id() == indexId) {
-          TableStore store = index.traits().unbuilt() ? null : stores.apply(table.id());
+          List<IndexPrefix> intervals = index.intervalIndexes(table);
+          TableStore store =
+              index.traits().unbuilt() && intervals.isEmpty() ? null : stores.apply(table.id());
           StoredIndex stored =
-              store == null ? null : store.keys().find(new IndexColumns(table, index.columns()));
+              store == null
+                  ? null
+                  : store
+                      .keys()
+                      .find(
+                          new IndexColumns(
+                              table, intervals.isEmpty() ? index : intervals.getFirst()));
           return stored == null
               ? new DerivedIndexInfo(0, 0, "unbuilt", null)
               : stored.index().ordered().info();

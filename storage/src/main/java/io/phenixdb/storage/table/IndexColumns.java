@@ -1,11 +1,15 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.catalog.IndexPrefix;
+import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.key.IntervalKey;
 import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,8 +27,24 @@ public final class IndexColumns {
   /** Whether the first column is an array whose elements are the keys. */
   private final boolean inverted;
 
+  /** The position of the column that is kept as an {@link IntervalKey}, or -1. */
+  private final int interval;
+
   /** The columns with the given ordinals. */
   public IndexColumns(TableDefinition table, List<Integer> ordinals) {
+    this(table, ordinals, -1);
+  }
+
+  /** The columns of an index. */
+  public IndexColumns(TableDefinition table, LookupIndex index) {
+    this(
+        table,
+        index.columns(),
+        index instanceof IndexPrefix prefix && prefix.interval() ? prefix.lastKey(table) : -1);
+  }
+
+  private IndexColumns(TableDefinition table, List<Integer> ordinals, int interval) {
+    this.interval = interval;
     int[] positions = new int[ordinals.size()];
     Arrays.setAll(positions, ordinals::get);
     this.selection = ColumnSelection.of(table, positions);
@@ -51,7 +71,7 @@ public final class IndexColumns {
   /** Whether an index over these columns finds all rows by the values of the others. */
   public boolean startWith(IndexColumns prefix) {
     int width = prefix.ids().length;
-    if (width > ids().length || (partial && width < ids().length)) {
+    if (interval != prefix.interval || width > ids().length || (partial && width < ids().length)) {
       return false;
     }
     for (int i = 0; i < width; i++) {
@@ -96,7 +116,9 @@ public final class IndexColumns {
 
   /** The number of keys that a row has. */
   public int keyCount(ColumnVector[] key, int row) {
-    if ((partial && key[key.length - 1].isNull(row)) || (inverted && key[0].isNull(row))) {
+    if ((partial && key[key.length - 1].isNull(row))
+        || (inverted && key[0].isNull(row))
+        || (isInterval() && key[interval].isNull(row))) {
       return 0;
     }
     return inverted && key[0] instanceof ArrayColumn terms
@@ -110,7 +132,31 @@ public final class IndexColumns {
       ColumnVector elements = terms.elements();
       return encoder.clear().append(elements.type(), elements, terms.offsets()[row] + number);
     }
+    if (isInterval()) {
+      return IntervalKey.of(key[interval], row).appendTo(beforeInterval(key, row, encoder));
+    }
     boolean unused = encoder.encode(types, key, row);
+    return encoder;
+  }
+
+  /** Whether this is an interval index. */
+  public boolean isInterval() {
+    return interval >= 0;
+  }
+
+  /** The ranges of an interval index with the rows that have a row's values and may overlap it. */
+  public List<KeyRange> overlapping(ColumnVector[] key, int row) {
+    KeyRange equal = KeyRange.startingWith(beforeInterval(key, row, new KeyEncoder()));
+    return IntervalKey.of(key[interval], row).overlapping().stream()
+        .map(equal::followedBy)
+        .toList();
+  }
+
+  private KeyEncoder beforeInterval(ColumnVector[] key, int row, KeyEncoder encoder) {
+    encoder.clear();
+    for (int i = 0; i < interval; i++) {
+      encoder.append(types.get(i), key[i], row);
+    }
     return encoder;
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
@@ -171,7 +172,16 @@ public final class TableKeys {
         required.put(ordinals, new Needed(columns, false));
       }
     }
-    return List.copyOf(required.values());
+    List<Needed> all = new ArrayList<>(required.values());
+    for (IndexDefinition index : definitions) {
+      for (IndexPrefix interval : index.intervalIndexes(table)) {
+        IndexColumns columns = new IndexColumns(table, interval);
+        if (all.stream().noneMatch(other -> other.columns.sameAs(columns))) {
+          all.add(new Needed(columns, false));
+        }
+      }
+    }
+    return all;
   }
 
   /** Has these indexes from now on; the others are dropped. Writer only. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -12,7 +13,10 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyRange;
+import io.phenixdb.storage.table.IndexColumns;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +25,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for two rows that violate an {@link IndexConstraint}. Rows are grouped by the columns that
@@ -30,6 +37,9 @@ import java.util.stream.IntStream;
  */
 final class ExclusionCheck {
   private static final int FETCHED_ROWS = 2_048;
+
+  /** A search for the neighbours of a row costs about as much as comparing so many rows. */
+  private static final int ROWS_A_SEARCH = 32;
 
   private final TableReader reader;
   private final TableDefinition table;
@@ -44,6 +54,9 @@ final class ExclusionCheck {
   interface Rows {
     /** Finds those that have the key of a row in some columns. */
     BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals);
+
+    /** Finds those in some ranges of an index; null if that index cannot be read here. */
+    @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns);
 
     /** All of them. */
     long[] all();
@@ -83,6 +96,39 @@ final class ExclusionCheck {
    * @throws DatabaseException 23P01, or 23505 for a key
    */
   void check(long[] rowIds, Rows rows) {
+    List<IndexPrefix> intervals = index.intervalIndexes(table);
+    if (intervals.isEmpty()
+        || rowIds.length > reader.estimatedRows() / ROWS_A_SEARCH
+        || !checkNeighbours(rowIds, intervals.getFirst(), rows)) {
+      checkGroups(rowIds, rows);
+    }
+  }
+
+  /** Compares each row with those that an interval index finds; false if it is not available. */
+  private boolean checkNeighbours(long[] rowIds, IndexPrefix interval, Rows rows) {
+    IndexColumns columns = new IndexColumns(table, interval);
+    Function<List<KeyRange>, IndexCursor> search = rows.inRanges(columns);
+    for (int from = 0; search != null && from < rowIds.length; from += FETCHED_ROWS) {
+      ColumnVector[] key = fetch(part(rowIds, from), interval.columns());
+      for (int row = 0; row < key[0].size(); row++) {
+        if (!ForeignKeys.anyNull(key, row)) {
+          checkGroup(all(search.apply(columns.overlapping(key, row))), rows);
+        }
+      }
+    }
+    return search != null;
+  }
+
+  private static long[] all(IndexCursor cursor) {
+    LongStream.Builder all = LongStream.builder();
+    long[] some = new long[ROWS_A_SEARCH];
+    for (int count; (count = cursor.next(some, some.length)) > 0; ) {
+      Arrays.stream(some, 0, count).forEach(all);
+    }
+    return all.build().toArray();
+  }
+
+  private void checkGroups(long[] rowIds, Rows rows) {
     if (equal.isEmpty()) {
       checkGroup(rowIds.length == 0 ? rowIds : rows.all(), rows);
       return;

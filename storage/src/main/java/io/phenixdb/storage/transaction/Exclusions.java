@@ -9,8 +9,11 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
@@ -24,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +151,11 @@ final class Exclusions {
     }
 
     @Override
+    public @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns) {
+      return latest.inRanges(columns, id -> latest.store.visible(id, latest.timestamp));
+    }
+
+    @Override
     public boolean stays(long rowId) {
       boolean stays =
           rowId < 0
@@ -224,6 +234,14 @@ final class Exclusions {
     }
 
     @Override
+    public @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns) {
+      KeyProbe probe = new KeyProbe(columns);
+      return scope.rows().reader(table) instanceof TransactionReader reader
+          ? ranges -> reader.scanIndex(probe, ranges, false, reader::visible)
+          : null;
+    }
+
+    @Override
     public long[] all() {
       return rowIds(
               scope
@@ -247,6 +265,22 @@ final class Exclusions {
     public BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals) {
       KeyProbe probe = new KeyProbe(table, ordinals);
       return (key, row) -> find(probe, key, row);
+    }
+
+    @Override
+    public @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns) {
+      return inRanges(columns, store::standing);
+    }
+
+    @Nullable Function<List<KeyRange>, IndexCursor> inRanges(
+        IndexColumns columns, LongPredicate committed) {
+      TransactionReader reader = transaction.reader(table);
+      KeyProbe probe = new KeyProbe(columns);
+      LongPredicate counts =
+          id -> id < 0 ? reader.visible(id) : committed.test(id) && !own.hasEnded(id);
+      return reader.store() != store || transaction.index(store, columns) == null
+          ? null
+          : ranges -> reader.scanIndex(probe, ranges, false, counts);
     }
 
     private long[] find(KeyProbe probe, ColumnVector[] key, int row) {

@@ -362,14 +362,19 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (probes == null) {
       probes = new IdentityHashMap<>(0);
     }
-    return probes.computeIfAbsent(index, lookup -> new KeyProbe(table, lookup.columns()));
+    return probes.computeIfAbsent(index, lookup -> new KeyProbe(new IndexColumns(table, lookup)));
   }
 
   @Override
   public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
     transaction.checkActive();
     transaction.snapshot().requireReadable(table);
-    KeyProbe probe = probe(index);
+    return scanIndex(probe(index), ranges, descending, this::visible);
+  }
+
+  /** The same with another test for rows. */
+  KeyCursor scanIndex(
+      KeyProbe probe, List<KeyRange> ranges, boolean descending, LongPredicate counts) {
     KeyIndex committed = committedIndex(probe);
     TableWriteSet own = own();
     return new KeyCursor(
@@ -377,7 +382,7 @@ final class TransactionReader implements TableReader, LongPredicate {
         own == null || own.standingCount() == 0 ? null : own.ordered(probe.columns),
         ranges,
         descending,
-        this::visible);
+        counts);
   }
 
   @Override

@@ -1,13 +1,16 @@
 package io.phenixdb.executor.operator.index;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.ValueOrder;
+import io.phenixdb.executor.value.codec.ValueRange;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.index.key.IntervalKey;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyRange;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the conditions on one column of an index. */
@@ -29,6 +33,11 @@ record ColumnBounds(int position, DataType type) {
       case KeyCondition.AnyOf any -> {
         Evaluator array = compiler.apply(any.array());
         yield context -> anyOf(array.evaluate(Evaluator.ONE_ROW, context));
+      }
+      case KeyCondition.Overlaps overlaps -> {
+        Evaluator value = compiler.apply(overlaps.value());
+        yield context ->
+            overlapping(value.evaluate(Evaluator.ONE_ROW, context), overlaps.orEmpty());
       }
       case KeyCondition.IsNull test -> {
         List<KeyBox> boxes = List.of(isNull(position, !test.negated()));
@@ -68,6 +77,31 @@ record ColumnBounds(int position, DataType type) {
   /** A VARCHAR keeps its trailing blanks when a CHAR column is compared with it. */
   private KeyEncoder untrimmed(KeyEncoder key, ColumnVector value) {
     return type.kind() == TypeKind.CHAR ? key.clear().append(value.type(), value, 0) : key;
+  }
+
+  private List<KeyBox> overlapping(ColumnVector value, boolean orEmpty) {
+    if (value.isNull(0)) {
+      return List.of();
+    }
+    IntervalKey interval =
+        IntervalKey.of(
+            IntervalKey.supports(value.type()) ? value : asRange(BoxedValues.get(value, 0)), 0);
+    if (interval.isEmpty()) {
+      return List.of(KeyBox.ALL); // Every range contains the empty one.
+    }
+    return Stream.concat(
+            interval.overlapping().stream(),
+            orEmpty ? Stream.of(IntervalKey.OF_EMPTY) : Stream.empty())
+        .map(range -> KeyBox.of(position, range, false))
+        .toList();
+  }
+
+  private ColumnVector asRange(@Nullable Object value) {
+    return BoxedValues.repeat(
+        type,
+        new ValueRange(new ValueRange.Cut(value, false), new ValueRange.Cut(value, true))
+            .encode(type),
+        1);
   }
 
   private List<KeyBox> anyOf(ColumnVector array) {

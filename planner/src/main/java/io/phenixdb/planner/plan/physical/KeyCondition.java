@@ -72,6 +72,14 @@ public sealed interface KeyCondition {
   @WireName("Compare")
   record Compare(int position, Comparison comparison, Expression value) implements OfColumn {}
 
+  /**
+   * The column of an interval index overlaps a range, a network or a single value.
+   *
+   * @param orEmpty whether empty ranges count too
+   */
+  @WireName("Overlaps")
+  record Overlaps(int position, Expression value, boolean orEmpty) implements OfColumn {}
+
   /** The column equals an element of an array. */
   @WireName("AnyOf")
   record AnyOf(int position, Expression array) implements OfColumn {}

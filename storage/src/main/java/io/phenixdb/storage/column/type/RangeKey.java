@@ -1,5 +1,6 @@
 package io.phenixdb.storage.column.type;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -56,5 +57,22 @@ public final class RangeKey {
   public boolean overlaps(RangeKey other) {
     return Arrays.compareUnsigned(lower, other.upper) < 0
         && Arrays.compareUnsigned(other.lower, upper) < 0;
+  }
+
+  /** A number for the lower end, in the order of the ends. Near ends may share one. */
+  public long lowerPosition() {
+    return position(lower);
+  }
+
+  /** The same for the upper end. */
+  public long upperPosition() {
+    return position(upper);
+  }
+
+  private static long position(byte[] end) {
+    if (end[0] != FINITE) {
+      return end[0] < FINITE ? Long.MIN_VALUE : Long.MAX_VALUE;
+    }
+    return ByteBuffer.wrap(Arrays.copyOfRange(end, 2, 2 + Long.BYTES)).getLong() ^ Long.MIN_VALUE;
   }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
@@ -142,7 +143,9 @@ final class AccessPathLowering {
   private IndexChoice indexChoice() {
     TableDefinition table = path.table();
     List<IndexPrefix> complete =
-        TableIndexes.of(table, lowering.context().catalog()).stream()
+        Stream.concat(
+                TableIndexes.intervals(table, lowering.context().catalog()),
+                TableIndexes.of(table, lowering.context().catalog()).stream())
             .filter(index ->
                 !TableIndexes.isPartial(table, index)
                     || implied.containsKey(index.columns().getLast()))

@@ -105,6 +105,19 @@ final class IndexChoice {
   }
 
   private IndexAccess access(IndexPrefix index, Expression condition) {
+    if (index.interval()) {
+      int last = index.lastKey(table);
+      KeyCondition overlaps = new IntervalConditions(index.columns().get(last), last).of(condition);
+      // It lacks the rows without an interval, so the other columns alone cannot be searched.
+      return new IndexAccess(
+          index,
+          overlaps.equals(KeyCondition.TRUE)
+              ? overlaps
+              : KeyConditions.and(
+                  List.of(
+                      new KeyConditions(table, index.columns().subList(0, last)).of(condition),
+                      overlaps)));
+    }
     if (TableIndexes.isInverted(table, index)) {
       Expression terms = Objects.requireNonNull(generated.get(index.columns().getFirst()));
       return new IndexAccess(index, new TermConditions(terms).of(condition));
@@ -118,9 +131,8 @@ final class IndexChoice {
     int count = enumerated(access);
     count += count < columns.size() && KeyConditions.bounds(access.condition(), count) ? 1 : 0;
     List<Integer> bound = new ArrayList<>(columns.subList(0, count));
-    // An inverted index lacks the rows without terms, so it cannot be read whole.
-    if (TableIndexes.isPartial(table, access.index())
-        && (count > 0 || !TableIndexes.isInverted(table, access.index()))) {
+    // An index that lacks the rows without terms or an interval cannot be read whole.
+    if (TableIndexes.isPartial(table, access.index()) && (count > 0 || isOrdered(access.index()))) {
       bound.add(columns.getLast());
     }
     return bound;
@@ -152,7 +164,7 @@ final class IndexChoice {
   @Nullable Match ordering(List<SortKey> keys) {
     List<SortKey> varying = keys.stream().filter(key -> !isFixed(key.column())).toList();
     return indexes.stream()
-        .filter(index -> !varying.isEmpty() && !TableIndexes.isInverted(table, index))
+        .filter(index -> !varying.isEmpty() && isOrdered(index))
         .map(index -> match(access(index, filter), varying))
         .filter(match -> !match.keys().isEmpty())
         .max(
@@ -203,5 +215,9 @@ final class IndexChoice {
         .anyMatch(key ->
             columns.containsAll(key.columns())
                 && key.columns().stream().noneMatch(each -> table.columns().get(each).nullable()));
+  }
+
+  private boolean isOrdered(IndexPrefix index) {
+    return !index.interval() && !TableIndexes.isInverted(table, index);
   }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Lists the ordered indexes of a table. Stateless. */
 public final class TableIndexes {
@@ -40,6 +41,13 @@ public final class TableIndexes {
       }
     }
     return List.copyOf(indexes.values());
+  }
+
+  /** The interval indexes. The protocol between shards cannot name them. */
+  static Stream<IndexPrefix> intervals(TableDefinition table, Catalog catalog) {
+    return catalog.indexesOf(table.id()).stream()
+        .flatMap(index -> index.intervalIndexes(table).stream())
+        .filter(_ -> catalog.sharding().map().count() == 0);
   }
 
   /** Whether an index has only the rows that satisfy a condition, which its last column keeps. */

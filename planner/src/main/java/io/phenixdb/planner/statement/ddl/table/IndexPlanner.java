@@ -41,7 +41,7 @@ public record IndexPlanner(DdlScope scope) {
   /** Methods of PostgreSQL whose indexes an ordinary one replaces. */
   private static final Pattern ORDINARY = Pattern.compile("(?i)btree|hash");
 
-  /** Those that search within values. Only some uses of gin have an index here. */
+  /** Those that search within values. Only some of their uses have an index here. */
   private static final Pattern WITHOUT_EQUAL = Pattern.compile("(?i)gin|gist|spgist|brin|bloom");
 
   /** Those that PostgreSQL has for columns of the type tsvector. */
@@ -94,7 +94,7 @@ public record IndexPlanner(DdlScope scope) {
           new KeyDefinition(name.name(), columns.ordinals(), clauses.nullsNotDistinct(), false));
       CompanionKeys.reconcile(scope, draft);
     }
-    CatalogChange creation =
+    CatalogChange.CreateIndex creation =
         new CatalogChange.CreateIndex(
             new IndexDefinition(
                 scope.newId(),
@@ -109,7 +109,7 @@ public record IndexPlanner(DdlScope scope) {
         clauses.table(),
         draft,
         creation,
-        unbuilt
+        unbuilt && creation.index().intervalIndexes(draft.definition()).isEmpty()
             ? "there are no "
                 + method
                 + " indexes over this: queries give the same rows without one"

@@ -1,0 +1,163 @@
+package io.phenixdb.sqltests.index;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BinaryOperator;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Interval indexes give the rows of a scan, and exclusion constraints those of a model. */
+class IntervalIndexTest {
+  private static final int ROWS = 2_000;
+
+  private final Random random = new Random(Long.getLong("phenix.test.seed", 1));
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          int4range | %s - 1000
+          int8range | (%s - 1000) * 2000000000000000
+          numrange | CAST(%s - 1000 AS NUMERIC) / 8
+          daterange | DATE '1968-01-01' + %s
+          tstzrange | TIMESTAMPTZ '2026-01-01 00:00:00+00' + %s * INTERVAL '1 hour'
+          """)
+  void rangesAreFoundAsByAScan(String type, String bound) throws SQLException {
+    BinaryOperator<String> range =
+        (from, to) ->
+            "%s(%s, %s)"
+                .formatted(
+                    type, bound.formatted("(" + from + ")"), bound.formatted("(" + to + ")"));
+    compare(
+        type,
+        range.apply("nullif(n, 500)", "nullif(n, 1500) + n % 9 * (1 + n % 101 / 100 * 90)"),
+        List.of("&&", "@>", "<@", "="),
+        n -> range.apply("" + n, n + " + " + n % 9),
+        n -> "v @> (" + bound.formatted(n) + ")");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"inet, 127.255.252.0, 1, 32", "cidr, 10.0.0.0, 256, 24", "inet, 2001:db8::, 1, 128"})
+  void networksAreFoundAsByAScan(String type, String first, int step, int prefix)
+      throws SQLException {
+    String network =
+        "CAST(set_masklen(CAST('%s' AS inet) + n * %d, %d - n %% 5) AS %s)"
+            .formatted(first, step, prefix, type);
+    IntFunction<String> value = n -> network.replace(" n ", " " + n + " ");
+    compare(
+        type,
+        network,
+        List.of("&&", "<<", "<<=", ">>", ">>=", "="),
+        value,
+        n -> "room = 1 AND v >>= " + value.apply(n));
+  }
+
+  private void compare(
+      String type,
+      String stored,
+      List<String> operators,
+      IntFunction<String> value,
+      IntFunction<String> selective)
+      throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder)) {
+      Sql.execute(
+          connection,
+          """
+          CREATE TABLE plain (id INT, room INT, v %s);
+          INSERT INTO plain SELECT n, nullif(n %% 10, 9), CASE WHEN n %% 50 <> 1 THEN %s END FROM generate_series(1, %d) AS g(n);
+          CREATE TABLE t AS SELECT * FROM plain WHERE id %% 7 <> 0;
+          CREATE INDEX near ON t USING gist (room, v)\
+          """
+              .formatted(type, stored, ROWS));
+    }
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder)) {
+      connection.setAutoCommit(false);
+      Sql.execute(connection, "INSERT INTO t SELECT * FROM plain WHERE id % 7 = 0");
+      for (int i = 0; i < 24; i++) {
+        int n = random.nextInt(ROWS);
+        String operator = " " + operators.get(i % operators.size()) + " ";
+        String condition =
+            List.of("", "", "room = 3 AND ", "room > 6 AND ").get(random.nextInt(4))
+                + List.of(
+                        "v" + operator + value.apply(n),
+                        value.apply(n) + operator + "v",
+                        selective.apply(n))
+                    .get(random.nextInt(3));
+        assertEquals(
+            Sql.rows(connection, "SELECT id FROM plain WHERE " + condition + " ORDER BY id"),
+            Sql.rows(connection, "SELECT id FROM t WHERE " + condition + " ORDER BY id"),
+            condition);
+      }
+      connection.setAutoCommit(true);
+      String plan = Sql.analyzed(connection, "SELECT id FROM t WHERE " + selective.apply(1_200));
+      assertTrue(plan.contains("index near") && Sql.rowsRead(plan) < ROWS / 10, plan);
+      String report = Sql.rows(connection, "CHECK DATABASE").toString();
+      assertFalse(report.contains("other rows or keys"), report);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      ints = {Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_REPEATABLE_READ})
+  void anExclusionConstraintRefusesExactlyTheOverlaps(int isolation) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder);
+        Connection other = DriverManager.getConnection("jdbc:phenix:" + folder)) {
+      Sql.execute(
+          connection,
+          """
+          CREATE TABLE booking (room INT, during INT4RANGE, active BOOLEAN, EXCLUDE USING gist (during WITH &&, room WITH =) WHERE (active));
+          INSERT INTO booking SELECT n % 3, int4range(n, n + 2), n % 3 = 2 FROM generate_series(0, 999) AS g(n)\
+          """);
+      connection.setTransactionIsolation(isolation);
+      connection.setAutoCommit(false);
+      List<BitSet> taken = List.of(new BitSet(), new BitSet());
+      for (int i = 0; i < 100; i++) {
+        Sql.rows(
+            connection, "SELECT count(*) FROM booking"); // The other's row is after this snapshot.
+        book(other, taken);
+        book(connection, taken);
+        connection.rollback();
+      }
+    }
+  }
+
+  private void book(Connection connection, List<BitSet> taken) {
+    int room = random.nextInt(2);
+    int from = random.nextInt(600);
+    int to = from + random.nextInt(1 << random.nextInt(8));
+    Executable insert =
+        () -> {
+          Sql.execute(
+              connection,
+              "INSERT INTO booking VALUES (%d, int4range(%d, %d), TRUE)".formatted(room, from, to));
+          if (!connection.getAutoCommit()) {
+            connection.commit();
+          }
+        };
+    if (taken.get(room).get(from, to).isEmpty()) {
+      assertDoesNotThrow(insert);
+      taken.get(room).set(from, to);
+    } else {
+      assertEquals("23P01", assertThrows(SQLException.class, insert).getSQLState());
+    }
+  }
+}
