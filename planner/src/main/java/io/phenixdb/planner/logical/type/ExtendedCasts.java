@@ -28,7 +28,7 @@ final class ExtendedCasts {
           new Row(kind(TypeKind.TIME), kind(ExtendedKind.INTERVAL), CastContext.LENIENT),
           new Row(kind(ExtendedKind.INTERVAL), kind(TypeKind.TIME), CastContext.ASSIGNMENT),
           new Row(kind(TypeKind.TIME), kind(ExtendedKind.TIMETZ), CastContext.IMPLICIT),
-          new Row(kind(ExtendedKind.TIMETZ), kind(TypeKind.TIME), CastContext.ASSIGNMENT),
+          new Row(kind(ExtendedKind.TIMETZ), kind(TypeKind.TIME), CastContext.LENIENT),
           new Row(kind(TypeKind.TIMESTAMP_TZ), kind(ExtendedKind.TIMETZ), CastContext.ASSIGNMENT),
           new Row(
               kind(TypeKind.JSON),
