@@ -190,7 +190,11 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
       setObject(index, value instanceof java.util.Date moment ? new Time(moment.getTime()) : value);
       return;
     }
-    setObject(index, TargetTypes.convert(value, sqlType, owner.foreignCalendar()));
+    Object given =
+        sqlType == Types.TIME && owner.mode().isPostgres() && value instanceof String text
+            ? TargetTypes.timeWithOffset(text)
+            : value;
+    setObject(index, TargetTypes.convert(given, sqlType, owner.foreignCalendar()));
   }
 
   @Override

@@ -527,7 +527,17 @@ public final class PhenixConnection extends AvaticaConnection {
   @Override
   public void setClientInfo(String name, @Nullable String value) throws SQLClientInfoException {
     if (!PhenixDatabaseMetaData.CLIENT_INFO.contains(name)) {
-      throw SqlErrors.clientInfo("there is no client info property '" + name + "'");
+      String message = "there is no client info property '" + name + "'";
+      if (!mode.isPostgres()) {
+        throw SqlErrors.clientInfo(message);
+      }
+      SQLWarning warning = new SQLWarning(message, "01000");
+      if (warnings == null) {
+        warnings = warning;
+      } else {
+        warnings.setNextWarning(warning);
+      }
+      return;
     }
     if (name.equals(PhenixDatabaseMetaData.APPLICATION_NAME)) {
       try {

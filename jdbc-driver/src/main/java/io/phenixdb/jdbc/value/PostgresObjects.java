@@ -3,8 +3,14 @@ package io.phenixdb.jdbc.value;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.Array;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.DateTimeException;
+import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresObjects {
   private static final String PG_OBJECT = "org.postgresql.util.PGobject";
+  private static final int HALF_MICRO_NANOS = 500;
   static final Class<?> OBJECT = load(PG_OBJECT);
   private static final Class<?> INTERVAL = load("org.postgresql.util.PGInterval");
 
@@ -83,7 +90,27 @@ public final class PostgresObjects {
       }
       return elements;
     }
-    return value != null && isObjectClass(value.getClass()) ? typedText(value) : value;
+    return value != null && isObjectClass(value.getClass()) ? typedText(value) : rounded(value);
+  }
+
+  /** Rounds a time half up to microseconds, where the database would truncate it. */
+  private static @Nullable Object rounded(@Nullable Object value) {
+    if (value instanceof Timestamp timestamp && timestamp.getNanos() % 1000 >= HALF_MICRO_NANOS) {
+      return Timestamp.from(timestamp.toInstant().plusNanos(HALF_MICRO_NANOS));
+    }
+    if (!(value instanceof Temporal time)
+        || !time.isSupported(ChronoField.NANO_OF_SECOND)
+        || time.get(ChronoField.NANO_OF_SECOND) % 1000 < HALF_MICRO_NANOS) {
+      return value;
+    }
+    if (time instanceof LocalTime local && local.plusNanos(HALF_MICRO_NANOS).isBefore(local)) {
+      return new TypedText("time", "24:00:00");
+    }
+    try {
+      return time.plus(HALF_MICRO_NANOS, ChronoUnit.NANOS);
+    } catch (DateTimeException largest) {
+      return value; // It stands for infinity.
+    }
   }
 
   private static @Nullable TypedText typedText(Object object) throws SQLException {

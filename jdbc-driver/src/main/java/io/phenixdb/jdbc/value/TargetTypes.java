@@ -12,6 +12,10 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalQueries;
 import java.util.Calendar;
@@ -25,6 +29,13 @@ import org.jspecify.annotations.Nullable;
  * stays as it is, for the database to convert or refuse. Stateless.
  */
 public final class TargetTypes {
+  private static final DateTimeFormatter TIME_WITH_OFFSET =
+      new DateTimeFormatterBuilder()
+          .appendPattern("H:m:s")
+          .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+          .appendOffset("+HH:mm", "Z")
+          .toFormatter(Locale.ROOT);
+
   private TargetTypes() {}
 
   /** The number of a type in {@link Types}. */
@@ -174,6 +185,19 @@ public final class TargetTypes {
           default -> read instanceof LocalDate day ? day.atStartOfDay() : read;
         };
     return converted == null ? value : converted;
+  }
+
+  /**
+   * The instant of a time such as {@code 5:01:02-03} on 1970-01-01, as pgjdbc reads it; any other
+   * text as it is.
+   */
+  public static Object timeWithOffset(String text) {
+    try {
+      return Timestamp.from(
+          OffsetTime.parse(text, TIME_WITH_OFFSET).atDate(LocalDate.EPOCH).toInstant());
+    } catch (DateTimeException other) {
+      return text;
+    }
   }
 
   /** Reads ISO dates and times without a zone; the database reads all other forms. */

@@ -14,7 +14,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,6 +233,40 @@ class CallsAndScriptsTest extends BothUrls {
         assertState("07009", () -> call.setInt("first", 1));
         connection.rollback();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void offsetsOfTimesAndUnknownClientInfoAreHandledAsByPgjdbc(String url) throws SQLException {
+    try (Connection connection =
+        connect(with(url, "compatibility=postgresql;timeZone=Asia/Tokyo"))) {
+      PreparedStatement query =
+          connection.prepareStatement("SELECT CAST(? AS TIME), CAST('01/02/2026' AS DATE)");
+      query.setObject(1, "5:1:2-03", Types.TIME);
+      ResultSet row = query.executeQuery();
+      assertTrue(row.next());
+      assertEquals("17:01:02", row.getString(1));
+      assertEquals("2026-01-02", row.getString(2));
+      connection.setClientInfo("Unknown", "x");
+      assertEquals("01000", connection.getWarnings().getSQLState());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void nanosecondsAreRoundedAsByPgjdbc(String url) throws SQLException {
+    try (Connection connection = connect(with(url, "compatibility=postgresql"))) {
+      PreparedStatement query =
+          connection.prepareStatement(
+              "SELECT concat_ws(', ', ?::timestamp, ?::timestamp, ?::timestamp, ?::time)");
+      query.setObject(1, LocalDateTime.parse("2025-12-31T23:59:59.9999995"));
+      query.setTimestamp(2, Timestamp.valueOf("2025-01-01 10:00:00.0000019"));
+      query.setObject(3, LocalDateTime.MAX);
+      query.setObject(4, LocalTime.MAX);
+      assertEquals(
+          List.of("2026-01-01 00:00:00, 2025-01-01 10:00:00.000002, infinity, 24:00:00"),
+          rows(query.executeQuery()));
     }
   }
 }
