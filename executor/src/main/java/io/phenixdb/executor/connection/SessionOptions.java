@@ -198,9 +198,9 @@ final class SessionOptions {
   /** The settings that another session needs to behave as this one does between transactions. */
   Map<String, String> chosen() {
     Map<String, String> chosen = settings.own();
+    chosen.put(SettingDefinition.SEARCH_PATH, schemas.pathText(Dialect.STANDARD));
     for (String name :
         List.of(
-            SettingDefinition.SEARCH_PATH,
             SettingDefinition.AUTOCOMMIT,
             SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
             SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY)) {
