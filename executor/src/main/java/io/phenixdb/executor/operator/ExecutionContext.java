@@ -159,6 +159,13 @@ public final class ExecutionContext implements EvaluationContext {
     return with(values, session);
   }
 
+  /** Changes a parameter between two evaluations, and drops what was computed from it. */
+  public void setParameter(int index, @Nullable Object value) {
+    parameters[index] = value;
+    once = null;
+    memos = null;
+  }
+
   /** A context that sees the session as it is now. */
   @SuppressWarnings("ReferenceEquality")
   public ExecutionContext in(SessionView now) {

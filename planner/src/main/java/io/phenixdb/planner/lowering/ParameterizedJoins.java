@@ -97,6 +97,10 @@ final class ParameterizedJoins {
         RelLowering.converted(
             lowering.plan(join.asCorrelate(LoweredRel.workingTable(left, name, columns, many))),
             body.columns());
+    if (!PerRowJoin.isAllowed(body.right(), lowering.context())) {
+      return new AdaptivePlan.ParameterizedJoin(
+          name, outer, fallback, fallback, Long.MAX_VALUE, lowering.notes(join));
+    }
     PlanCost costs = new PlanCost(lowering.context().statistics());
     long maxRows =
         isQuadratic(fallback)

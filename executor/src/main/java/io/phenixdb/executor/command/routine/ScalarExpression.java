@@ -7,6 +7,7 @@ import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +15,15 @@ import org.jspecify.annotations.Nullable;
  * without running a statement. Confined to one call.
  */
 record ScalarExpression(
-    Evaluator evaluator, DataType type, Scope scope, List<Variable.Scalar> variables) {
+    Evaluator evaluator,
+    DataType type,
+    Scope scope,
+    List<Variable.Scalar> variables,
+    ExecutionContext context) {
 
   /** Null if the statement is anything else, or if it reads a record, whose type may change. */
-  static @Nullable ScalarExpression of(RoutineCache.Prepared prepared, Scope scope) {
+  static @Nullable ScalarExpression of(
+      RoutineCache.Prepared prepared, Scope scope, Supplier<ExecutionContext> context) {
     if (prepared.readsTables()
         || prepared.callsRoutine()
         || !(prepared.query() instanceof CompiledPlan query)
@@ -37,14 +43,17 @@ record ScalarExpression(
       variables.add(variable);
     }
     return new ScalarExpression(
-        evaluator, prepared.type().fields().getFirst().type(), scope, variables);
+        evaluator,
+        prepared.type().fields().getFirst().type(),
+        scope,
+        variables,
+        context.get().with(new @Nullable Object[variables.size()]));
   }
 
-  Value evaluate(ExecutionContext context) {
-    @Nullable Object[] values = new Object[variables.size()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = variables.get(i).get().boxed();
+  Value evaluate() {
+    for (int i = 0; i < variables.size(); i++) {
+      context.setParameter(i, variables.get(i).get().boxed());
     }
-    return new Value(type, evaluator.value(context.with(values)));
+    return new Value(type, evaluator.value(context));
   }
 }

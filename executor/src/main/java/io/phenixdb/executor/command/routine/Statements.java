@@ -143,13 +143,13 @@ final class Statements {
     ScalarExpression simple = expressions.get(expression);
     if (simple == null || simple.scope() != scope) {
       RoutineCache.Prepared known = cache.find(frame.owner(), expression, frame.planning(host));
-      simple = known == null ? null : ScalarExpression.of(known, scope);
+      simple = known == null ? null : ScalarExpression.of(known, scope, this::context);
       if (simple == null) {
         return queriedValue(expression, scope);
       }
       expressions.put(expression, simple);
     }
-    return simple.evaluate(context());
+    return simple.evaluate();
   }
 
   private Value queriedValue(Sql expression, Scope scope) {

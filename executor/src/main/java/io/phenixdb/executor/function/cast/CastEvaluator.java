@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.cast;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.Integers;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -19,6 +20,9 @@ public final class CastEvaluator implements Evaluator {
   private final boolean safe;
   private final boolean retype;
 
+  /** Whether each value is the same long in both types. */
+  private final boolean keepsLong;
+
   /**
    * A conversion.
    *
@@ -30,6 +34,12 @@ public final class CastEvaluator implements Evaluator {
     this.type = type;
     this.safe = safe;
     this.retype = Conversion.sameValues(operand.type(), type);
+    this.keepsLong =
+        retype
+            ? type.layout() == Layout.LONG
+            : NumericCasts.isInteger(operand.type().kind())
+                && NumericCasts.isInteger(type.kind())
+                && Integers.max(operand.type()) <= Integers.max(type);
     if (!retype) {
       Conversion.check(operand.type(), type);
     }
@@ -92,8 +102,6 @@ public final class CastEvaluator implements Evaluator {
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    return retype && type.layout() == Layout.LONG
-        ? operand.value(context)
-        : Evaluator.super.value(context);
+    return keepsLong ? operand.value(context) : Evaluator.super.value(context);
   }
 }

@@ -206,7 +206,11 @@ final class HashJoinCursor implements BatchCursor {
 
   private @Nullable Batch matchingPairs(Batch current) {
     boolean simple = build.unique() && !existence && !rightExistence;
-    int count = simple ? foundCount : fill(Math.max(Batch.TARGET_ROWS, current.size()));
+    long possible = (long) foundCount * build.rows().size();
+    int count =
+        simple
+            ? foundCount
+            : fill(Math.clamp(possible, 1, Math.max(Batch.TARGET_ROWS, current.size())));
     row = simple ? foundCount : row;
     if (count == 0) {
       return null;
@@ -330,7 +334,7 @@ final class HashJoinCursor implements BatchCursor {
       return null;
     }
     boolean wanted = kind == JoinKind.RIGHT_SEMI;
-    int[] positions = new int[Batch.TARGET_ROWS];
+    int[] positions = new int[Math.min(Batch.TARGET_ROWS, rightMatched.length - nextRight)];
     int count = 0;
     while (nextRight < rightMatched.length && count < positions.length) {
       if (rightMatched[nextRight] == wanted) {

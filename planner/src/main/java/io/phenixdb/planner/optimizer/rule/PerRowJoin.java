@@ -3,12 +3,18 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
+import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelTraitSet;
@@ -18,18 +24,24 @@ import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
+import org.apache.calcite.rel.logical.LogicalJoin;
+import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lateral join that is not decorrelated yet, because an index answers its right side for one row.
@@ -37,6 +49,12 @@ import org.apache.calcite.util.ImmutableBitSet;
  */
 public final class PerRowJoin extends SingleRel {
   private static final double MIN_TABLE_ROWS = 1_000;
+
+  /** For so many left rows, a few lookups each cost less than the joins of a decorrelated plan. */
+  private static final double FEW_ROWS = 50;
+
+  /** The {@link PlanCost} of a right side that counts as a few lookups. */
+  private static final double LOW_COST = 200_000;
 
   private final Correlate original;
 
@@ -51,33 +69,75 @@ public final class PerRowJoin extends SingleRel {
 
   /** A plan with such joins in the place of the lateral joins that gain from them. */
   static RelNode extracted(RelNode plan, PlanLowering lowering) {
+    return extracted(plan, false, lowering);
+  }
+
+  private static RelNode extracted(RelNode rel, boolean onPage, PlanLowering lowering) {
+    boolean inputOnPage =
+        rel instanceof Sort sort
+            ? isPage(sort)
+            : onPage && (rel instanceof Project || rel instanceof Correlate);
+    List<RelNode> inputs = new ArrayList<>();
+    for (RelNode input : rel.getInputs()) {
+      inputs.add(extracted(input, inputOnPage && inputs.isEmpty(), lowering));
+    }
+    RelNode copy = inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+    return copy instanceof Correlate join && of(join, onPage, lowering) instanceof PerRowJoin perRow
+        ? perRow
+        : copy;
+  }
+
+  private static boolean isPage(Sort sort) {
+    return sort.fetch != null
+        && !(sort.fetch instanceof RexLiteral rows
+            && rows.getValue() instanceof Number count
+            && count.doubleValue() > FEW_ROWS);
+  }
+
+  private static @Nullable PerRowJoin of(Correlate join, boolean onPage, PlanLowering lowering) {
+    // A join over a lowered part is the fallback of such a join.
+    if (join.getLeft() instanceof LoweredRel
+        || tables(join.getRight())
+            .noneMatch(path -> path.optTable().getRowCount() >= MIN_TABLE_ROWS)
+        || !RelOptUtil.getVariablesUsed(join).isEmpty()
+        || VolatileCalls.areIn(join.getRight())) {
+      return null;
+    }
+    PlanningContext context = lowering.context();
+    boolean few =
+        Plans.has(join.getRight(), Aggregate.class)
+            && tables(join.getRight())
+                .allMatch(path -> context.catalog().sharding().of(path.table().id()) == null)
+            && (onPage || Plans.rows(SegmentScans.gather(join.getLeft())) <= FEW_ROWS);
+    List<Integer> arguments =
+        RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight()).asList();
+    if (arguments.isEmpty() || !(few || mayStopEarly(join.getRight()))) {
+      return null;
+    }
+    PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
+    PhysicalPlan right =
+        lowering.plan(
+            withoutNested(
+                candidate.right((column, type) -> new RexDynamicParam(type, -1 - column))));
+    boolean gains =
+        stopsEarly(right) || (few && new PlanCost(context.statistics()).of(right) <= LOW_COST);
+    return gains && isAllowed(right, context) ? candidate : null;
+  }
+
+  /** With NULL for nested subqueries: planning them at each level would take exponential time. */
+  private static RelNode withoutNested(RelNode plan) {
     return Rewrites.bottomUp(
         plan,
-        rel -> {
-          // A join over a lowered part is the fallback of such a join.
-          if (rel instanceof Correlate join
-              && !(join.getLeft() instanceof LoweredRel)
-              && mayStopEarly(join.getRight())
-              && largestTable(join.getRight()) >= MIN_TABLE_ROWS
-              && RelOptUtil.getVariablesUsed(join).isEmpty()
-              && !VolatileCalls.areIn(join.getRight())) {
-            PerRowJoin candidate =
-                new PerRowJoin(
+        rel ->
+            rel instanceof Correlate join && join.getJoinType() == JoinRelType.LEFT
+                ? LogicalJoin.create(
                     join.getLeft(),
-                    join,
-                    RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight())
-                        .asList());
-            PhysicalPlan right =
-                lowering.plan(
-                    candidate.right((column, type) -> new RexDynamicParam(type, -1 - column)));
-            if (!candidate.arguments.isEmpty()
-                && stopsEarly(right)
-                && isAllowed(right, lowering.context())) {
-              return candidate;
-            }
-          }
-          return rel;
-        });
+                    LogicalValues.createEmpty(join.getCluster(), join.getRight().getRowType()),
+                    List.of(),
+                    join.getCluster().getRexBuilder().makeLiteral(true),
+                    Set.of(),
+                    JoinRelType.LEFT)
+                : rel);
   }
 
   private static boolean mayStopEarly(RelNode rel) {
@@ -99,7 +159,7 @@ public final class PerRowJoin extends SingleRel {
   }
 
   /** Whether a plan scans no large table, and is as exact as the session demands. */
-  private static boolean isAllowed(PhysicalPlan plan, PlanningContext context) {
+  public static boolean isAllowed(PhysicalPlan plan, PlanningContext context) {
     return switch (plan) {
           case PhysicalPlan.SegmentScan scan ->
               context.statistics().rows(scan.table().id()) < MIN_TABLE_ROWS;
@@ -114,11 +174,10 @@ public final class PerRowJoin extends SingleRel {
         && SubqueryPlans.of(plan).isEmpty();
   }
 
-  /** The rows of the largest table that a plan reads. */
-  private static double largestTable(RelNode rel) {
+  private static Stream<AccessPath> tables(RelNode rel) {
     return AccessPath.of(rel) instanceof AccessPath path
-        ? path.optTable().getRowCount()
-        : rel.getInputs().stream().mapToDouble(PerRowJoin::largestTable).max().orElse(0);
+        ? Stream.of(path)
+        : rel.getInputs().stream().flatMap(PerRowJoin::tables);
   }
 
   /** The input columns that the right side reads. */
