@@ -8,6 +8,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.QueryText;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What evaluators ask of the statement that runs. Confined to the statement's thread. */
@@ -114,4 +115,9 @@ public interface EvaluationContext {
 
   /** Raises 57014 when the statement was cancelled or ran out of time. */
   void checkCancelled();
+
+  /** A value that need be computed only once in a statement; keys are compared by identity. */
+  default <T> T once(Object key, Supplier<T> compute) {
+    return compute.get();
+  }
 }

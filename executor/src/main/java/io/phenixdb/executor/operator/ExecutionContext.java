@@ -610,6 +610,7 @@ public final class ExecutionContext implements EvaluationContext {
    *
    * @param key compared by identity
    */
+  @Override
   public <T> T once(Object key, Supplier<T> compute) {
     return onceValues().get(key, compute);
   }

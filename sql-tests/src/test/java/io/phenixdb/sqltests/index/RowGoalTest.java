@@ -158,6 +158,16 @@ class RowGoalTest {
   }
 
   @Test
+  void theDefinitionOfAViewStaysExact() throws SQLException {
+    Sql.execute(
+        connection,
+        "CREATE VIEW fenced AS WITH m AS MATERIALIZED (SELECT * FROM chunk) SELECT id FROM m"
+            + NEAREST);
+    staysExact("SELECT * FROM fenced");
+    staysExact(Sql.rows(connection, "SELECT rtrim(pg_get_viewdef('fenced'), ';')").getFirst());
+  }
+
+  @Test
   void aSettingKeepsAllButPlainSearchesExact() throws SQLException {
     assertTrue(checked(JOINED + NEAREST).contains("accuracy 99"));
     Sql.execute(connection, "SET exact_search = on");

@@ -11,6 +11,8 @@ import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsQuery;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of full-text search. */
@@ -65,6 +67,9 @@ public final class SearchFunctions {
       String text = args.string(0, row);
       if (text.chars().allMatch(letter -> letter <= ' ')) {
         out.appendNull();
+      } else if (args.constant(0)) {
+        Map<String, float[]> known = args.context().once(embedder, ConcurrentHashMap::new);
+        out.appendVector(known.computeIfAbsent(text, embedder::embed), 0);
       } else {
         out.appendVector(embedder.embed(text), 0);
       }

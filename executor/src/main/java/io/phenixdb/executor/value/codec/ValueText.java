@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -126,12 +125,25 @@ public final class ValueText {
 
   /** The text of a vector. PostgreSQL writes one of bits as a bit string. */
   public static String vector(float[] values, boolean bits, Dialect dialect) {
-    boolean bitString = bits && dialect.isPostgres();
-    StringJoiner text = bitString ? new StringJoiner("") : new StringJoiner(",", "[", "]");
-    for (float value : values) {
-      text.add(bitString ? (value == 0 ? "0" : "1") : real(value, dialect));
+    if (bits && dialect.isPostgres()) {
+      StringBuilder digits = new StringBuilder(values.length);
+      for (float value : values) {
+        digits.append(value == 0 ? '0' : '1');
+      }
+      return digits.toString();
     }
-    return text.toString();
+    StringBuilder text = new StringBuilder(13 * values.length + 2).append('[');
+    for (int i = 0; i < values.length; i++) {
+      if (i > 0) {
+        text.append(',');
+      }
+      if (dialect.isPostgres()) {
+        PostgresNumbers.append(text, values[i]);
+      } else {
+        text.append(values[i]);
+      }
+    }
+    return text.append(']').toString();
   }
 
   private static String array(DataType component, @Nullable Object[] values, TextOutput output) {

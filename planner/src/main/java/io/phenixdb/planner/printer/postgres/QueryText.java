@@ -4,6 +4,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
+import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import java.util.List;
 import java.util.Locale;
@@ -146,7 +147,11 @@ final class QueryText {
         text.append('(').append(names(item.columnList)).append(')');
       }
       indent += STEP;
-      text.append(" AS (").append(line(1)).append(query(item.query)).append(line(0)).append(')');
+      text.append(item instanceof MaterializedWithItem ? " AS MATERIALIZED (" : " AS (")
+          .append(line(1))
+          .append(query(item.query))
+          .append(line(0))
+          .append(')');
       indent -= STEP;
       separator = ", ";
     }
