@@ -33,7 +33,7 @@ public final class TextCommand implements Callable<Integer> {
   private static final int QUESTIONS = 300;
 
   /** Questions that are asked beforehand, for the compiler; others than those measured. */
-  private static final int WARM_UP = 2_000;
+  private static final int WARM_UP = 30_000;
 
   private static final long MOST_WARM_UP_NANOS = 5_000_000_000L;
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Rows with their words that do not change any more. Thread-safe. */
@@ -23,6 +23,10 @@ final class IndexSegment implements PartView {
   private static final int WORDS_BEFORE_A_JUMP = 2 * PartWriter.BLOCK;
 
   private final Words words;
+
+  /** For each block of words, the {@link #prefix} of its first one. */
+  private final long[] prefixes;
+
   private final MemorySegment documents;
   private final MemorySegment positions;
   private final RowRuns rows;
@@ -63,6 +67,20 @@ final class IndexSegment implements PartView {
     this.lengths = lengths;
     this.texts = texts;
     this.length = length;
+    this.prefixes = new long[words.blocks().length];
+    for (int block = 0; block < prefixes.length; block++) {
+      TermCursor first = firstWord(block);
+      prefixes[block] = prefix(first.word(), first.wordLength());
+    }
+  }
+
+  /** The first eight bytes of a word, as a number that sorts like them. */
+  private static long prefix(byte[] word, int length) {
+    long prefix = 0;
+    for (int i = 0; i < Long.BYTES; i++) {
+      prefix = prefix << Byte.SIZE | (i < length ? word[i] & 0xFF : 0);
+    }
+    return prefix ^ Long.MIN_VALUE;
   }
 
   @Override
@@ -115,18 +133,28 @@ final class IndexSegment implements PartView {
 
   /** Before the first word that is not smaller, or a few words earlier. */
   private TermCursor near(byte[] word) {
-    return new TermCursor(this, lastBlock(first -> first.compareTo(word) <= 0));
+    long wanted = prefix(word, word.length);
+    return new TermCursor(
+        this,
+        lastBlock(block ->
+            prefixes[block] == wanted
+                ? firstWord(block).compareTo(word) <= 0
+                : prefixes[block] < wanted));
+  }
+
+  private TermCursor firstWord(int block) {
+    TermCursor cursor = new TermCursor(this, block);
+    cursor.next();
+    return cursor;
   }
 
   /** The last block of words whose first word is early enough, or the first one. */
-  private int lastBlock(Predicate<TermCursor> early) {
+  private int lastBlock(IntPredicate early) {
     int from = 0;
     int to = words.blocks().length;
     while (from < to) {
       int middle = (from + to) >>> 1;
-      TermCursor first = new TermCursor(this, middle);
-      first.next();
-      if (early.test(first)) {
+      if (early.test(middle)) {
         from = middle + 1;
       } else {
         to = middle;
@@ -202,7 +230,10 @@ final class IndexSegment implements PartView {
         }
       } else if (++passed == WORDS_BEFORE_A_JUMP) {
         byte[] start = Arrays.copyOf(cursor.word(), hopeless);
-        int block = lastBlock(first -> first.compareTo(start) <= 0 || first.startsWith(start));
+        int block =
+            lastBlock(each ->
+                firstWord(each) instanceof TermCursor first
+                    && (first.compareTo(start) <= 0 || first.startsWith(start)));
         cursor = new TermCursor(this, block);
         cursor.next(); // so many words have that beginning that the block's first one has it, too
       }
@@ -229,6 +260,7 @@ final class IndexSegment implements PartView {
     return words.memoryBytes()
         + lengths.length
         + rows.memoryBytes()
+        + (long) Long.BYTES * prefixes.length
         + keptBlocks.values().stream().mapToLong(PostingBlocks::memoryBytes).sum()
         + GraphMemory.heapBytes(documents)
         + GraphMemory.heapBytes(positions);
