@@ -61,7 +61,6 @@ import io.phenixdb.benchmarks.vector.EmbeddingsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
 import io.phenixdb.benchmarks.vector.GpuBenchmark;
 import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
-import io.phenixdb.benchmarks.vector.MappedVectorsBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
 import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
 import io.phenixdb.benchmarks.vector.SimilarityShardsBenchmark;
@@ -154,8 +153,7 @@ public final class BenchmarkSuites {
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
                 new GpuBenchmark(),
-                new GrowingIndexBenchmark(),
-                new MappedVectorsBenchmark())),
+                new GrowingIndexBenchmark())),
         new BenchmarkSuite(
             "tuning",
             "automatic indexes against indexes chosen by hand; plans that learn; the cost of statistics",

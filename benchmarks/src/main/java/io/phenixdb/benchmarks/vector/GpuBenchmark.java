@@ -10,8 +10,8 @@ import io.phenixdb.storage.index.gpu.Gpu;
 import io.phenixdb.storage.index.gpu.GpuLimits;
 import io.phenixdb.storage.index.rpi.RpiIndex;
 import io.phenixdb.storage.index.rpi.RpiOptions;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class GpuBenchmark implements Benchmark {
     GaussianMixture mixture = GaussianMixture.standard(DIMENSION);
     float[][] queries = mixture.draw(QUERIES, 44);
     // The card stays open as long as this index does, so that its opening is measured apart.
-    try (EngineVectors probe = system("probe", gpu.beside(VectorMemory.HEAP))) {
+    try (EngineVectors probe = system("probe", gpu.accelerators())) {
       probe.build(mixture.draw(PROBED_VECTORS, 42));
       long start = System.nanoTime();
       for (float[] query : queries) {
@@ -58,12 +58,11 @@ public final class GpuBenchmark implements Benchmark {
       List<Measurement> measurements = new ArrayList<>();
       measurements.add(
           Measurement.single("GPU, opening", SqlEngines.PHENIX + " with GPU", openingMillis, "ms"));
-      measure(system("warming up", VectorMemory.HEAP), vectors, queries, new ArrayList<>());
+      measure(system("warming up", Accelerators.NONE), vectors, queries, new ArrayList<>());
       int[][] expected =
-          measure(system("without GPU", VectorMemory.HEAP), vectors, queries, measurements);
+          measure(system("without GPU", Accelerators.NONE), vectors, queries, measurements);
       int[][] found =
-          measure(
-              system("with GPU", gpu.beside(VectorMemory.HEAP)), vectors, queries, measurements);
+          measure(system("with GPU", gpu.accelerators()), vectors, queries, measurements);
       if (gpu.failure() != null || !Arrays.deepEquals(expected, found)) {
         throw new IllegalStateException(
             "the card has failed, or other rows were found: " + gpu.failure());
@@ -72,9 +71,11 @@ public final class GpuBenchmark implements Benchmark {
     }
   }
 
-  private static EngineVectors system(String name, VectorMemory memory) {
+  private static EngineVectors system(String name, Accelerators accelerators) {
     return new EngineVectors(
-        name, RpiIndex.create(DIMENSION, Distance.EUCLIDEAN, RpiOptions.defaults(), memory), true);
+        name,
+        RpiIndex.create(DIMENSION, Distance.EUCLIDEAN, RpiOptions.defaults(), accelerators),
+        true);
   }
 
   /** Builds, searches and closes; returns the answers. The first round copies the vectors. */

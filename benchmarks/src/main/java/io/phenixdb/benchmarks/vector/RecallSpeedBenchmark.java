@@ -7,13 +7,14 @@ import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import io.phenixdb.storage.index.hnsw.HnswIndex;
 import io.phenixdb.storage.index.hnsw.HnswOptions;
+import io.phenixdb.storage.index.proximity.GraphBudget;
 import io.phenixdb.storage.index.rpi.IvfPqIndex;
 import io.phenixdb.storage.index.rpi.IvfPqOptions;
 import io.phenixdb.storage.index.rpi.RpiIndex;
 import io.phenixdb.storage.index.rpi.RpiOptions;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.ExactVectorIndex;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,21 +62,25 @@ public final class RecallSpeedBenchmark implements Benchmark {
     systems.add(
         new EngineVectors(
             "RPI",
-            RpiIndex.create(dimension, distance, RpiOptions.defaults(), VectorMemory.HEAP),
+            RpiIndex.create(dimension, distance, RpiOptions.defaults(), Accelerators.NONE),
             false));
     systems.add(
         new EngineVectors(
             "HNSW",
-            new HnswIndex(dimension, distance, HnswOptions.defaults(), VectorMemory.HEAP),
+            HnswIndex.create(
+                dimension,
+                distance,
+                HnswOptions.defaults().graph(GraphBudget.ofMachine()),
+                Accelerators.NONE),
             false));
     systems.add(
         new EngineVectors(
             "IVF_PQ",
-            IvfPqIndex.create(dimension, distance, IvfPqOptions.defaults(), VectorMemory.HEAP),
+            IvfPqIndex.create(dimension, distance, IvfPqOptions.defaults(), Accelerators.NONE),
             false));
     systems.add(
         new EngineVectors(
-            "exact", new ExactVectorIndex(dimension, distance, VectorMemory.HEAP), true));
+            "exact", new ExactVectorIndex(dimension, distance, Accelerators.NONE), true));
     if (bench.peers()) {
       systems.add(new LuceneVectors());
       systems.add(new JVectorVectors());

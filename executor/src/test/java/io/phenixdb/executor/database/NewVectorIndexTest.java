@@ -43,7 +43,7 @@ class NewVectorIndexTest {
         Session session = database.connect("me")) {
       fill(session, 200_000);
       String takesMinutes =
-          "CREATE VECTOR INDEX near ON note (embedding) USING HNSW"
+          "CREATE VECTOR INDEX near ON note (embedding) USING HNSW DISTANCE MANHATTAN"
               + " WITH (m = 64, ef_construction = 1000)";
       FutureTask<Object> creating = new FutureTask<>(() -> run(session, takesMinutes), "done");
       Thread thread = Thread.ofPlatform().start(creating);
@@ -57,7 +57,7 @@ class NewVectorIndexTest {
           3_007,
           value(
               session,
-              "SELECT id FROM note ORDER BY embedding <-> CAST('[7,3]' AS VECTOR(2)) LIMIT 1"));
+              "SELECT id FROM note ORDER BY embedding <+> CAST('[7,3]' AS VECTOR(2)) LIMIT 1"));
     }
   }
 }

@@ -12,8 +12,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.gpu.Gpu;
 import io.phenixdb.storage.index.gpu.GpuLimits;
 import io.phenixdb.storage.index.pgm.GraphMemory;
-import io.phenixdb.storage.index.vector.MappedVectors;
-import io.phenixdb.storage.index.vector.VectorMemory;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.MemoryCommitLog;
@@ -49,16 +48,17 @@ public final class DatabaseFiles {
   private DatabaseFiles() {}
 
   /**
-   * Opens or creates a database with the vector indexes and graphs of this module; the vectors of a
-   * database in a directory are mapped from files there. The caller closes it.
+   * Opens or creates a database with the vector indexes and graphs of this module. The caller
+   * closes it.
    *
    * @throws DatabaseException as {@link #open(StorageOptions, DerivedIndexFactory)}
    */
   public static StorageEngine open(StorageOptions options) {
     Path directory = options.directory();
     if (directory == null) {
-      VectorMemory vectors = withGpu(VectorMemory.HEAP, options.operations());
-      return open(options, new DerivedIndexes(vectors, GraphMemory.HEAP));
+
+      return open(
+          options, new DerivedIndexes(accelerators(options.operations()), GraphMemory.HEAP));
     }
     SharedLog shared = options.shared();
     if (shared == null) {
@@ -74,16 +74,18 @@ public final class DatabaseFiles {
     ScratchFiles files = EngineRecovery.scratchFiles(encryption, directory, !options.readOnly());
     OperationOptions set =
         SettingsFile.read(disk(options), directory, options.operations()).current();
-    VectorMemory vectors = withGpu(new MappedVectors(files), set);
+
     return open(
         options,
-        new DerivedIndexes(vectors, GraphMemory.in(files, GRAPH_FILE_BYTES)),
+        new DerivedIndexes(accelerators(set), GraphMemory.in(files, GRAPH_FILE_BYTES)),
         directory,
         encryption);
   }
 
-  private static VectorMemory withGpu(VectorMemory memory, OperationOptions options) {
-    return options.gpu() ? Gpu.ofThisMachine(GpuLimits.defaults()).beside(memory) : memory;
+  private static Accelerators accelerators(OperationOptions options) {
+    return options.gpu()
+        ? Gpu.ofThisMachine(GpuLimits.defaults()).accelerators()
+        : Accelerators.NONE;
   }
 
   private static Disk disk(StorageOptions options) {

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ObjectSchemas;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.database.DatabaseFiles.Shard;
 import io.phenixdb.storage.delta.HotBudget;

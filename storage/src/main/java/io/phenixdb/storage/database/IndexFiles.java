@@ -52,6 +52,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
 
   private final DatabaseDirectory directory;
   private final ObjectStore store;
+  private final IndexMappings mappings;
   private final IndexFollowers followers;
   private final Map<Long, Saved> saved = new HashMap<>();
 
@@ -69,6 +70,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   IndexFiles(DatabaseDirectory directory, IndexFollowers followers, List<IndexFile> opened) {
     this.directory = directory;
     this.store = new FolderObjectStore(directory.disk(), directory.path(), false);
+    this.mappings = new IndexMappings(directory);
     this.followers = followers;
     opened.forEach(file -> saved.put(file.indexId(), new Saved(file, 0)));
   }
@@ -85,6 +87,9 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
             (offset, length) -> store.getRange(name, offset, length),
             store.location(name),
             file.sizeBytes());
+    if (mappings.map(file) instanceof StructureReader.Source mapped) {
+      reader.offerMapping(mapped);
+    }
     try {
       // Of another release: the index is built, and the next checkpoint replaces the file.
       return reader.readLong() == MAGIC_AND_VERSION ? reader : null;
@@ -152,6 +157,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   }
 
   private IndexFile write(Owner owner, DerivedIndex index) throws IOException {
+    mappings.releaseReplaced(file -> file.equals(file(file.indexId())));
     String folder = SegmentStores.folder(FOLDER, owner.name(), owner.id());
     Path temporary = directory.path().resolve(folder + "/new.tmp");
     try (ImageOutput out = new ImageOutput(new NewFile(directory.disk(), temporary))) {
@@ -162,7 +168,11 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
       StoredImage image = out.finish();
       String name = folder + "/" + out.digest() + ".vix";
       store.put(name, image);
-      return new IndexFile(owner.id(), name, out.sizeBytes(), out.crc32c());
+      IndexFile file = new IndexFile(owner.id(), name, out.sizeBytes(), out.crc32c());
+      if (writer.hasPages() && mappings.map(file) instanceof StructureReader.Source mapped) {
+        writer.mapPages(mapped, store.location(name));
+      }
+      return file;
     }
   }
 

@@ -15,10 +15,12 @@ import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest;
+import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
+import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.tier.remote.RemotePlaces;
 import io.phenixdb.storage.transaction.CommitSequencer;
@@ -140,7 +142,7 @@ final class OnlineBackup {
     try (LogRetention.Hold hold = retention.holdAfter(LogPosition.START)) {
       synchronized (checkpointer) {
         checkpointer.checkpoint();
-        manifest = ManifestFile.read(source.disk(), source.path()).withoutIndexes();
+        manifest = ManifestFile.read(source.disk(), source.path());
         pin = state.snapshots().pin(() -> state.published().timestamp());
       }
       try {
@@ -148,7 +150,7 @@ final class OnlineBackup {
             disk,
             folder,
             new BackupSource(
-                manifest,
+                manifest.withIndexes(file -> isIntact(source, file)),
                 source.path(),
                 cold == null ? source.path().resolve("cold") : cold,
                 name -> places != null && places.isRemote(name) ? places : null,
@@ -160,6 +162,20 @@ final class OnlineBackup {
         state.snapshots().unpin(pin);
         state.snapshots().runDeferred();
       }
+    }
+  }
+
+  /** A damaged index file must not fail a backup, because the index can be rebuilt. */
+  private static boolean isIntact(DatabaseDirectory source, IndexFile file) {
+    try {
+      SegmentStores.verify(
+          new FolderObjectStore(source.disk(), source.path(), false),
+          file.file(),
+          file.sizeBytes(),
+          file.crc32c());
+      return true;
+    } catch (DatabaseException e) {
+      return false;
     }
   }
 

@@ -27,6 +27,9 @@ final class SegmentCompaction {
   private static final Logger LOGGER = LoggerFactory.getLogger(SegmentCompaction.class);
   private static final int MERGE_SEGMENTS = 4;
 
+  /** Merging larger segments, which have few but wide rows, would only cost time and disk space. */
+  private static final long MAX_MERGED_BYTES = 64 << 20;
+
   private final DatabaseState state;
   private final Checkpointer checkpointer;
   private final SegmentStores depot;
@@ -148,7 +151,9 @@ final class SegmentCompaction {
       if (segment.ends().count() * 2 > segment.rows() && isDead(store, segment)) {
         return List.of(segment);
       }
-      if (segment.rows() * 2 <= segmentRows && smallRows + segment.rows() <= segmentRows) {
+      if (segment.sizeBytes() <= MAX_MERGED_BYTES
+          && segment.rows() * 2 <= segmentRows
+          && smallRows + segment.rows() <= segmentRows) {
         small.add(segment);
         smallRows += segment.rows();
       }

@@ -4,11 +4,14 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.codec.ColumnCodec;
+import io.phenixdb.storage.column.codec.EncodedVectors;
 import io.phenixdb.storage.column.type.DataType;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
@@ -125,5 +128,12 @@ public final class StoredColumns {
   /** The bytes of a column, by its place among them. */
   public MemorySegment encoded(int column) {
     return columns[column];
+  }
+
+  /** The vectors of a column that is there, without decoding all of them. */
+  public VectorBlock vectors(int columnId, DataType type) {
+    ByteBuffer bytes = encoded(find(columnId)).asByteBuffer();
+    return EncodedVectors.ofColumn(new ByteReader(bytes.slice(), "a temporary file"), type, rows)
+        .in(bytes);
   }
 }

@@ -68,10 +68,10 @@ public interface NibbleKernels {
    * lane. Lanes are signed.
    *
    * @param weights see {@link #weigh}
-   * @param places for each code, the index of its array and then its offset in that array
+   * @param stride the ints from the start of one code to that of the next
    * @param out receives {@code count} values from index 0
    */
-  void dotMany(short[] weights, int[][] arrays, int[] places, int count, int[] out);
+  void dotMany(short[] weights, int[] codes, int offset, int stride, int count, int[] out);
 
   /** The sum of the products of the nibbles of two codes. */
   int dot(int[] left, int leftOffset, int[] right, int rightOffset, int blocks);

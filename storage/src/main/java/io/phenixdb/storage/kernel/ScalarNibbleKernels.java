@@ -3,9 +3,9 @@ package io.phenixdb.storage.kernel;
 /** {@link NibbleKernels} in plain loops. */
 final class ScalarNibbleKernels implements NibbleKernels {
   @Override
-  public void dotMany(short[] weights, int[][] arrays, int[] places, int count, int[] out) {
+  public void dotMany(short[] weights, int[] codes, int offset, int stride, int count, int[] out) {
     for (int i = 0; i < count; i++) {
-      out[i] = dotOne(weights, arrays[places[2 * i]], places[2 * i + 1]);
+      out[i] = dotOne(weights, codes, offset + i * stride);
     }
   }
 

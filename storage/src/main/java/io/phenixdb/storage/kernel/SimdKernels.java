@@ -338,20 +338,52 @@ final class SimdKernels implements VectorKernels {
 
   @Override
   public void route(float[] query, int queryOffset, float[] centroids, int length, float[] out) {
-    for (int lane = 0; lane < CENTROIDS; lane += LANES) {
-      routeLanes(query, queryOffset, centroids, lane, length, out);
+    if (LANES == CENTROIDS) {
+      routeLanes(query, queryOffset, centroids, length, out);
+      return;
+    }
+    for (int lane = 0; lane < CENTROIDS; lane += 2 * LANES) {
+      routeTwoRegisters(query, queryOffset, centroids, lane, length, out);
+    }
+  }
+
+  /** Narrow registers share each cache line and each component of the query. */
+  private static void routeTwoRegisters(
+      float[] query, int queryOffset, float[] centroids, int lane, int length, float[] out) {
+    FloatVector low0 = FloatVector.zero(F);
+    FloatVector low1 = low0;
+    FloatVector high0 = low0;
+    FloatVector high1 = low0;
+    for (int i = 0; i < length - 1; i += 2) {
+      int row = i * CENTROIDS + lane;
+      FloatVector first = FloatVector.broadcast(F, query[queryOffset + i]);
+      FloatVector second = FloatVector.broadcast(F, query[queryOffset + i + 1]);
+      FloatVector a = FloatVector.fromArray(F, centroids, row).sub(first);
+      FloatVector b = FloatVector.fromArray(F, centroids, row + LANES).sub(first);
+      FloatVector c = FloatVector.fromArray(F, centroids, row + CENTROIDS).sub(second);
+      FloatVector d = FloatVector.fromArray(F, centroids, row + CENTROIDS + LANES).sub(second);
+      low0 = a.fma(a, low0);
+      high0 = b.fma(b, high0);
+      low1 = c.fma(c, low1);
+      high1 = d.fma(d, high1);
+    }
+    low0.add(low1).intoArray(out, lane);
+    high0.add(high1).intoArray(out, lane + LANES);
+    for (int i = lane; length % 2 == 1 && i < lane + 2 * LANES; i++) {
+      float difference = centroids[(length - 1) * CENTROIDS + i] - query[queryOffset + length - 1];
+      out[i] += difference * difference;
     }
   }
 
   private static void routeLanes(
-      float[] query, int queryOffset, float[] centroids, int lane, int length, float[] out) {
+      float[] query, int queryOffset, float[] centroids, int length, float[] out) {
     FloatVector s0 = FloatVector.zero(F);
     FloatVector s1 = s0;
     FloatVector s2 = s0;
     FloatVector s3 = s0;
     int i = 0;
     for (int limit = length - 4; i <= limit; i += 4) {
-      int row = i * CENTROIDS + lane;
+      int row = i * CENTROIDS;
       int q = queryOffset + i;
       FloatVector d0 = FloatVector.fromArray(F, centroids, row).sub(query[q]);
       FloatVector d1 = FloatVector.fromArray(F, centroids, row + CENTROIDS).sub(query[q + 1]);
@@ -364,10 +396,10 @@ final class SimdKernels implements VectorKernels {
     }
     for (; i < length; i++) {
       FloatVector d =
-          FloatVector.fromArray(F, centroids, i * CENTROIDS + lane).sub(query[queryOffset + i]);
+          FloatVector.fromArray(F, centroids, i * CENTROIDS).sub(query[queryOffset + i]);
       s0 = d.fma(d, s0);
     }
-    s0.add(s1).add(s2.add(s3)).intoArray(out, lane);
+    s0.add(s1).add(s2.add(s3)).intoArray(out, 0);
   }
 
   @Override

@@ -36,23 +36,20 @@ final class SimdNibbleKernels implements NibbleKernels {
   }
 
   @Override
-  public void dotMany(short[] weights, int[][] arrays, int[] places, int count, int[] out) {
+  public void dotMany(short[] weights, int[] codes, int offset, int stride, int count, int[] out) {
     for (int from = 0; from < count; from += 2) {
       int second = Math.min(from + 1, count - 1);
-      long sums = dotTwo(weights, 0, arrays, places, from, second);
-      long rest = INTS == BLOCK_INTS ? 0 : dotTwo(weights, 8, arrays, places, from, second);
+      int a = offset + from * stride;
+      int b = offset + second * stride;
+      long sums = dotTwo(weights, 0, codes, a, b);
+      long rest = INTS == BLOCK_INTS ? 0 : dotTwo(weights, 8, codes, a + 4, b + 4);
       out[from] = (int) sums + (int) rest;
       out[second] = (int) (sums >> 32) + (int) (rest >> 32);
     }
   }
 
   /** The products of two codes, which share the loads of the weights, in the halves of a long. */
-  private static long dotTwo(
-      short[] weights, int lane, int[][] arrays, int[] places, int aPlace, int bPlace) {
-    int[] codesA = arrays[places[2 * aPlace]];
-    int atA = places[2 * aPlace + 1] + lane / 2;
-    int[] codesB = arrays[places[2 * bPlace]];
-    int atB = places[2 * bPlace + 1] + lane / 2;
+  private static long dotTwo(short[] weights, int lane, int[] codes, int atA, int atB) {
     int end = weights.length - LANES;
     ShortVector sumA = ShortVector.fromArray(S, weights, end + lane);
     ShortVector sumB = sumA;
@@ -63,11 +60,11 @@ final class SimdNibbleKernels implements NibbleKernels {
       ShortVector third = ShortVector.fromArray(S, weights, at + 32);
       ShortVector fourth = ShortVector.fromArray(S, weights, at + 48);
       int word = (at >> 6) * BLOCK_INTS;
-      ShortVector a = IntVector.fromArray(I, codesA, atA + word).reinterpretAsShorts();
+      ShortVector a = IntVector.fromArray(I, codes, atA + word).reinterpretAsShorts();
       sumA =
           sumA.add(a.mul(first).add(a.lanewise(LSHR, 4).mul(second)))
               .add(a.lanewise(LSHR, 8).mul(third).add(a.lanewise(LSHR, 12).mul(fourth)));
-      ShortVector b = IntVector.fromArray(I, codesB, atB + word).reinterpretAsShorts();
+      ShortVector b = IntVector.fromArray(I, codes, atB + word).reinterpretAsShorts();
       sumB =
           sumB.add(b.mul(first).add(b.lanewise(LSHR, 4).mul(second)))
               .add(b.lanewise(LSHR, 8).mul(third).add(b.lanewise(LSHR, 12).mul(fourth)));

@@ -3,8 +3,11 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.VectorBlock;
+import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.DeltaChunk;
+import io.phenixdb.storage.delta.StoredColumns;
 import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -109,5 +112,12 @@ final class DeltaPage extends PatchedBlock implements RowPage {
   @Override
   public Tier tier() {
     return Tier.HOT;
+  }
+
+  @Override
+  VectorBlock storedVectors(int columnId, DataType type) {
+    return chunk.stored() instanceof StoredColumns file
+        ? file.vectors(columnId, type)
+        : (VectorColumn) chunk.column(columnId, type, chunk.count());
   }
 }

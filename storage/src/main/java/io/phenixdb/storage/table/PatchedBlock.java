@@ -2,6 +2,7 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +28,9 @@ abstract class PatchedBlock implements RowBlock {
 
   /** As {@link #values}, without the patches. */
   abstract ColumnVector storedValues(int columnId, DataType type, int[] positions, int count);
+
+  /** The vectors of a column that the block has, without the patches. */
+  abstract VectorBlock storedVectors(int columnId, DataType type);
 
   /** Adds the newest patch, unless the block has it. */
   final void addPatch(StoredPatch patch) {

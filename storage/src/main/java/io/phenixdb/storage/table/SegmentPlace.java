@@ -3,6 +3,7 @@ package io.phenixdb.storage.table;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.BlockTombstones;
 import io.phenixdb.storage.engine.read.RemoteUse;
@@ -103,6 +104,11 @@ final class SegmentPlace {
     @Override
     ColumnVector storedValues(int columnId, DataType type, int[] positions, int count) {
       return segment.values(block, columnId, type, positions, count);
+    }
+
+    @Override
+    VectorBlock storedVectors(int columnId, DataType type) {
+      return segment.vectors(block, columnId);
     }
 
     @Override

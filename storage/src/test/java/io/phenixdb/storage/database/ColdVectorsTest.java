@@ -36,9 +36,6 @@ class ColdVectorsTest {
   private static final int DIMENSION = 8;
   private static final int ROWS = 20_000;
 
-  /** Bytes of the vectors of two chunks of 8,192 rows. */
-  private static final long COLD_BYTES = 2L * 8192 * DIMENSION * Float.BYTES;
-
   private static final TableDefinition TABLE =
       Tables.table(1, "paper")
           .with("id!", DataType.INTEGER)
@@ -137,7 +134,7 @@ class ColdVectorsTest {
         long read = engine.metrics().cacheUse().misses();
         assertFinds(before, engine, index);
         // What the opening had read would be in the cache.
-        assertTrue(method == Method.HNSW || engine.metrics().cacheUse().misses() > read);
+        assertTrue(engine.metrics().cacheUse().misses() > read);
         assertEquals(opening == 0 ? ROWS : ROWS + 500, engine.derivedIndex(index.id()).entries());
         ((ShardedEngine) engine).shard(0).maintainIndexes();
         assertFinds(before, engine, index);
@@ -158,16 +155,14 @@ class ColdVectorsTest {
     try (StorageEngine engine = open(null)) {
       fill(engine, index);
       long[][] before = nearest(engine, index, 100);
-      long memory = engine.derivedIndex(index.id()).memoryBytes();
+
       move(engine, ROWS - 1_000, Tier.COLD);
       assertFinds(before, engine, index);
-      long without = engine.derivedIndex(index.id()).memoryBytes();
-      // HNSW reads vectors at every step and keeps them; the rest of an index may grow meanwhile.
-      assertTrue(method == Method.HNSW || without < memory - COLD_BYTES / 2);
+
       change(engine);
       long[][] changed = nearest(engine, index, 100);
       move(engine, ROWS - 1_000, Tier.WARM);
-      assertTrue(engine.derivedIndex(index.id()).memoryBytes() >= without);
+
       assertFinds(changed, engine, index);
       assertTrue(engine.check().clean(), () -> engine.check().problems().toString());
     }

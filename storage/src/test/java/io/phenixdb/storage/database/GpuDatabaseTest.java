@@ -16,8 +16,8 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.index.gpu.StandInDriver;
 import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorMatches;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import io.phenixdb.storage.log.manifest.SettingsFile;
 import io.phenixdb.storage.table.search.DerivedIndexes;
 import java.io.IOException;
@@ -66,10 +66,10 @@ class GpuDatabaseTest {
   void exactSearchesSeeTheirSnapshotsAndClosingFreesTheCard(Method method) {
     VectorIndexDefinition index = Tables.vectorIndex(1, method);
     try (StandInDriver driver = new StandInDriver()) {
-      VectorMemory memory = driver.gpu(StandInDriver.EAGER).beside(VectorMemory.HEAP);
+      Accelerators accelerators = driver.gpu(StandInDriver.EAGER).accelerators();
       try (StorageEngine engine =
           DatabaseFiles.open(
-              StorageOptions.inMemory(), new DerivedIndexes(memory, GraphMemory.HEAP))) {
+              StorageOptions.inMemory(), new DerivedIndexes(accelerators, GraphMemory.HEAP))) {
         fill(engine, index, ROWS);
         try (Transaction before = Tables.begin(engine)) {
           for (int i = 0; i < 3; i++) {
@@ -86,8 +86,7 @@ class GpuDatabaseTest {
           assertArrayEquals(new long[] {701, 699, 702}, nearest(before, index));
         }
         String status = engine.derivedIndex(index.id()).gpu();
-        String routed = method == Method.RPI ? "1350" : "0";
-        assertTrue(status.startsWith("Stand-in: 1344 vectors held, 3 searches, " + routed), status);
+        assertTrue(status.startsWith("Stand-in: 1344 vectors held, 3 searches, 1350"), status);
       }
     }
   }

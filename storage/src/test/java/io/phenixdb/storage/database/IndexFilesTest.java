@@ -163,7 +163,7 @@ class IndexFilesTest {
   @Tag("long")
   void anInterruptedBuildGoesOnWhereItWasSaved(Method method) {
     VectorIndexDefinition index = Tables.vectorIndex(2, method);
-    int rows = method == Method.HNSW ? ROWS : 100_000;
+    int rows = 100_000;
     long arranged;
     try (StorageEngine engine = open()) {
       Tables.create(engine, PAPER);
@@ -186,11 +186,13 @@ class IndexFilesTest {
   }
 
   @Test
+  @Tag("long")
   void aWaitForANewIndexEndsWhenItIsArrangedOrNobodyArrangesIt() {
     VectorIndexDefinition index = Tables.vectorIndex(2, Method.HNSW);
+    int rows = 80_000;
     try (StorageEngine engine = open()) {
       Tables.create(engine, PAPER);
-      insert(engine, 0, ROWS);
+      insert(engine, 0, rows);
       change(engine, new CatalogChange.CreateVectorIndex(index));
       engine.awaitArranged(index.id(), (arranged, total) -> true);
       assertEquals(0, arranged(engine, index), "there is no background");
@@ -208,7 +210,7 @@ class IndexFilesTest {
                 Clock.systemUTC()))) {
       engine.awaitArranged(index.id(), (arranged, total) -> true);
       assertNotEquals("building", engine.derivedIndex(index.id()).state());
-      assertSearches(engine, index, ROWS * 9 / 10);
+      assertSearches(engine, index, rows * 9 / 10);
     }
   }
 
@@ -259,7 +261,7 @@ class IndexFilesTest {
 
   @Test
   @Tag("long")
-  void aRestoredBackupBuildsItsIndexes() throws IOException {
+  void aRestoredBackupHasItsIndexes() throws IOException {
     VectorIndexDefinition index = Tables.vectorIndex(2, Method.RPI);
     create(index);
     try (StorageEngine engine = open()) {
@@ -273,7 +275,7 @@ class IndexFilesTest {
     Files.move(folder.resolve("db"), folder.resolve("before"));
     Files.move(folder.resolve("restored"), folder.resolve("db"));
     try (StorageEngine engine = open()) {
-      assertTrue(!isRestored(engine, index));
+      assertTrue(isRestored(engine, index));
       assertSearches(engine, index, ROWS * 9 / 10);
     }
   }

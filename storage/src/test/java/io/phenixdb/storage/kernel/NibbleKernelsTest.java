@@ -25,18 +25,18 @@ class NibbleKernelsTest {
     int[] components = random.ints(64L * blocks, -bound, bound).map(half -> 2 * half).toArray();
     short[] weights = new short[components.length + 16];
     NibbleKernels.weigh(components, weights);
-    int[][] arrays = {random.ints(8L * blocks + 9).toArray(), random.ints(8L * blocks).toArray()};
-    int[] places = {0, 9, 1, 0, 0, 3};
+    int stride = 8 * blocks + 3;
+    int[] codes = random.ints(9 + 3L * stride).toArray();
     int[] expected = new int[3];
     for (int code = 0; code < expected.length; code++) {
       for (int i = 0; i < components.length; i++) {
-        int nibble = nibble(arrays[places[2 * code]], places[2 * code + 1], i);
+        int nibble = nibble(codes, 9 + code * stride, i);
         expected[code] += components[i] / 2 * (2 * nibble - 15);
       }
     }
     for (NibbleKernels kernels : List.of(NibbleKernels.scalar(), NibbleKernels.best())) {
       int[] products = new int[3];
-      kernels.dotMany(weights, arrays, places, 3, products);
+      kernels.dotMany(weights, codes, 9, stride, 3, products);
       assertArrayEquals(expected, products);
     }
   }

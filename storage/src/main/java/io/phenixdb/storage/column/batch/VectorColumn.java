@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /** A column of vectors of one dimension: row-major {@code float[size * dimension]}. */
-public final class VectorColumn implements ColumnVector {
+public final class VectorColumn implements ColumnVector, VectorBlock {
   private final DataType type;
   private final float[] values;
   private final long @Nullable [] nulls;
@@ -66,5 +66,16 @@ public final class VectorColumn implements ColumnVector {
       }
     }
     return new VectorColumn(type, out, NullBits.gather(nulls, positions, count), count);
+  }
+
+  @Override
+  public boolean read(int row, float[] out, int offset) {
+    System.arraycopy(values, row * dimension(), out, offset, dimension());
+    return !isNull(row);
+  }
+
+  @Override
+  public int loadAhead(int row) {
+    return Float.floatToRawIntBits(values[row * dimension()]);
   }
 }

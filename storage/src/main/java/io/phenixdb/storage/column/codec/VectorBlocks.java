@@ -11,10 +11,19 @@ import org.jspecify.annotations.Nullable;
  * byte, float16 or float32. Stateless.
  */
 final class VectorBlocks {
-  private static final int FLOAT32 = 4;
+  static final int FLOAT32 = 4;
   private static final int FLOAT16 = 5;
   private static final int INT8 = 6;
   private static final int BIT = 7;
+
+  /** The eight components that each byte of bits stands for. */
+  private static final float[] BITS_OF_BYTES = new float[256 * Byte.SIZE];
+
+  static {
+    for (int i = 0; i < BITS_OF_BYTES.length; i++) {
+      BITS_OF_BYTES[i] = (i / Byte.SIZE >> i % Byte.SIZE) & 1;
+    }
+  }
 
   private VectorBlocks() {}
 
@@ -94,7 +103,7 @@ final class VectorBlocks {
     };
   }
 
-  private static int dimension(DataType type, ByteReader in) {
+  static int dimension(DataType type, ByteReader in) {
     int dimension = in.getInt();
     if (dimension != type.precision()) {
       throw in.corrupt("vectors of dimension " + dimension + " instead of " + type);
@@ -111,7 +120,7 @@ final class VectorBlocks {
   }
 
   /** What so many components take. */
-  private static int bytes(int codec, int count, ByteReader in) {
+  static int bytes(int codec, int count, ByteReader in) {
     return switch (codec) {
       case FLOAT32 -> Math.multiplyExact(count, Float.BYTES);
       case FLOAT16 -> Math.multiplyExact(count, Short.BYTES);
@@ -122,27 +131,42 @@ final class VectorBlocks {
   }
 
   /** Some components, as numbers of 32 bits. */
-  private static float[] floats(int codec, byte[] components, int first, int count) {
-    ByteBuffer bytes = ByteBuffer.wrap(components).order(ByteOrder.LITTLE_ENDIAN);
+  private static float[] floats(int codec, byte[] components, int firstBit, int count) {
     float[] floats = new float[count];
+    decode(codec, ByteBuffer.wrap(components), firstBit, floats, 0, count);
+    return floats;
+  }
+
+  /** Decodes the first components of a buffer; bits may start within its first byte. */
+  static void decode(
+      int codec, ByteBuffer components, int firstBit, float[] out, int offset, int count) {
+    ByteBuffer bytes = components.slice().order(ByteOrder.LITTLE_ENDIAN);
     switch (codec) {
-      case FLOAT32 -> bytes.asFloatBuffer().get(first, floats);
+      case FLOAT32 -> bytes.asFloatBuffer().get(out, offset, count);
       case FLOAT16 -> {
+        short[] halves = new short[count]; // A loop over arrays is vectorized.
+        bytes.asShortBuffer().get(halves);
         for (int i = 0; i < count; i++) {
-          floats[i] = Float.float16ToFloat(bytes.getShort(Short.BYTES * (first + i)));
+          out[offset + i] = Float.float16ToFloat(halves[i]);
         }
       }
       case INT8 -> {
+        byte[] numbers = new byte[count];
+        bytes.get(numbers);
         for (int i = 0; i < count; i++) {
-          floats[i] = bytes.get(first + i);
+          out[offset + i] = numbers[i];
         }
       }
       default -> {
-        for (int i = 0; i < count; i++) {
-          floats[i] = (bytes.get(first + i >> 3) >> (first + i & 7)) & 1;
+        int i = 0;
+        for (; firstBit == 0 && i + Byte.SIZE <= count; i += Byte.SIZE) {
+          System.arraycopy(
+              BITS_OF_BYTES, (bytes.get(i >> 3) & 0xff) * Byte.SIZE, out, offset + i, Byte.SIZE);
+        }
+        for (; i < count; i++) {
+          out[offset + i] = (bytes.get(firstBit + i >> 3) >> (firstBit + i & 7)) & 1;
         }
       }
     }
-    return floats;
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database.backup;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.log.manifest.Manifest;
+import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
 import java.util.LinkedHashMap;
@@ -36,6 +37,9 @@ record BackupFiles(Map<String, Item> items) {
           items.put(ends.path(), ends);
         }
       }
+    }
+    for (IndexFile index : manifest.indexes()) {
+      items.put(index.file(), new Item(Tier.WARM, index.file(), index.sizeBytes(), index.crc32c()));
     }
     return new BackupFiles(items);
   }

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.database.backup;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ObjectSchemas;
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.database.backup.BackupContents.Base;
 import io.phenixdb.storage.database.backup.BackupContents.LogPiece;
 import io.phenixdb.storage.engine.report.BackupProgress;
@@ -163,10 +163,7 @@ public final class BackupRestore {
     disk.createFolders(request.directory());
     CatalogVersion catalog = CatalogVersion.of(manifest.catalog());
     if (extent != Extent.OTHER_SHARD) {
-      encryption.owners(id -> {
-        TableDefinition table = catalog.table(id);
-        return table == null ? null : table.name().schema();
-      });
+      encryption.owners(new ObjectSchemas(() -> catalog));
     }
     // The logs of a cluster's shards go on beyond their common moment.
     boolean sharded = extent == Extent.DATABASE && manifest.shards() > 0;
@@ -182,8 +179,13 @@ public final class BackupRestore {
       throw outside(request.untilMillis());
     }
     Set<String> lost = new HashSet<>();
+    if (!log.coversIndexFiles()) {
+      manifest.indexes().forEach(index -> lost.add(index.file()));
+    }
     for (BackupFiles.Item item : items.values()) {
-      if (!copyFile(item)) {
+      if (lost.contains(item.name())) {
+        copy.skip(item.sizeBytes());
+      } else if (!copyFile(item)) {
         lost.add(item.name());
       }
     }
@@ -206,6 +208,7 @@ public final class BackupRestore {
         request.directory(),
         manifest
             .without(segment -> lost.contains(segment.file()))
+            .withIndexes(index -> !lost.contains(index.file()))
             .withDatabaseId(UUID.randomUUID().toString().replace("-", "")));
     Path parent = request.directory().toAbsolutePath().getParent();
     if (parent != null) {

@@ -27,6 +27,7 @@ final class RestoredLog {
   private final BackupContents.Reach reach;
   private final Set<String> lostSchemas = new TreeSet<>();
   private long lastTimestamp;
+  private long lastIndex;
   private int lastShard;
 
   /** Whether a commit after the wanted moment was found. */
@@ -101,10 +102,16 @@ final class RestoredLog {
       lastShard = Math.max(lastShard, Participants.of(encryption.open(content)).shards().getLast());
     }
     writer.add(frame);
+    lastIndex = frame.position().index();
     if (frame.completes()) {
       lastTimestamp = Math.max(lastTimestamp, content.commitTimestamp());
     }
     return true;
+  }
+
+  /** Whether it has all commits that the index files of the base may contain. */
+  boolean coversIndexFiles() {
+    return Math.max(lastIndex, base.appliedIndex()) >= base.endIndex();
   }
 
   /** Whether the log is known to go on to the wanted moment, if there is one. */

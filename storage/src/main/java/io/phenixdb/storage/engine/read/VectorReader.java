@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A vector index as one transaction sees it: the index's answer filtered by visibility and merged
  * with an exact scan of the transaction's own rows. Own rows have negative ids.
+ *
+ * <p>A search with the same query array, accuracy and filter object as the previous one, but a
+ * larger {@code k}, may resume it. The filter must then accept the same rows as before.
  */
 public interface VectorReader {
 
@@ -16,8 +19,7 @@ public interface VectorReader {
    *
    * @param query {@code dimension} finite components
    * @param accuracyPercent recall to aim for, 1 to 99, 100 = exact, 0 = the index's own target
-   * @param filter rows that count, or null for all; a small set is ranked exactly instead of
-   *     searched
+   * @param filter rows that count, or null for all
    */
   @MethodId(45571586)
   VectorMatches nearest(float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter);

@@ -5,6 +5,7 @@ import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,11 +56,16 @@ public interface DerivedIndex extends AutoCloseable {
   /** Makes {@link #maintain} train and calibrate it again, while searches go on. */
   default void retrain() {}
 
-  /**
-   * Tells it, before {@link #restore} and after each {@link #maintain}, where rows are that it need
-   * not hold itself.
-   */
+  /** Tells it where the tables' rows are, before it is loaded or restored. */
   default void follow(StoredRows rows) {}
+
+  /**
+   * Returns what takes the new rows of a commit that also ends rows, in place of {@link
+   * #rowsCommitted}. An index may give them the entries of the ended ones.
+   */
+  default BiConsumer<long[], Batch> replacing(long tableId, Iterable<long[]> ended) {
+    return (rowIds, rows) -> rowsCommitted(tableId, rowIds, rows);
+  }
 
   /** Whether it reads a column of a table; those that it does not may come as NULLs. */
   default boolean reads(long tableId, int column) {

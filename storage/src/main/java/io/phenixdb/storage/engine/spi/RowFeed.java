@@ -11,9 +11,6 @@ public interface RowFeed {
   /** Gives the index all rows of its tables by {@link DerivedIndex#rowsCommitted}. */
   void all();
 
-  /** As {@link #all}, without the rows in the COLD tier: nothing is read from there. */
-  void allButCold();
-
   /**
    * Gives the index the rows of one table from a row id on. Row ids ascend in the order of commits,
    * so that these are the rows committed after those before the id.

@@ -2,9 +2,7 @@ package io.phenixdb.storage.index.gpu;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.vector.Accelerator;
-import io.phenixdb.storage.index.vector.VectorMemory;
-import io.phenixdb.storage.index.vector.VectorStore;
-import java.lang.foreign.MemorySegment;
+import io.phenixdb.storage.index.vector.Accelerators;
 import java.lang.foreign.SymbolLookup;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,19 +62,9 @@ public final class Gpu {
     return new Gpu(CudaDriver::systemLibrary, limits, System::nanoTime);
   }
 
-  /** The same memory, for indexes whose large work goes to this card. */
-  public VectorMemory beside(VectorMemory memory) {
-    return new VectorMemory() {
-      @Override
-      public MemorySegment allocate(int floats) {
-        return memory.allocate(floats);
-      }
-
-      @Override
-      public Accelerator accelerator(VectorStore store) {
-        return new StoreAccelerator(Gpu.this, limits, nanos, store);
-      }
-    };
+  /** For indexes whose large work goes to this card. */
+  public Accelerators accelerators() {
+    return store -> new StoreAccelerator(this, limits, nanos, store);
   }
 
   /** Why no card is used; null while none was needed or it is sound. */

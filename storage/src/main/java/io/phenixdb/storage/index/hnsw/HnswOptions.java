@@ -2,6 +2,8 @@ package io.phenixdb.storage.index.hnsw;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.proximity.GraphBudget;
+import io.phenixdb.storage.index.proximity.GraphOptions;
 import io.phenixdb.storage.index.vector.IndexOptions;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +11,7 @@ import java.util.Map;
 /**
  * The settings of an HNSW index, under pgvector's names.
  *
- * @param links neighbours of a node on the upper levels, twice as many on the lowest: {@code m}, 2
- *     to 100
+ * @param links half the most neighbours of a node: {@code m}, 2 to 100
  * @param buildEffort candidates that are looked at for a new node's links: {@code ef_construction},
  *     4 to 1,000, at least twice {@code links}
  * @param searchEffort candidates of a search, {@code ef_search}, 1 to 10,000; 0 to have it measured
@@ -41,5 +42,10 @@ public record HnswOptions(int links, int buildEffort, int searchEffort) {
     }
     return new HnswOptions(
         links, buildEffort, options.number("ef_search", 1, 10_000, standard.searchEffort));
+  }
+
+  /** The graph that these settings ask for. */
+  public GraphOptions graph(GraphBudget budget) {
+    return new GraphOptions(2 * links, buildEffort, searchEffort, budget);
   }
 }

@@ -1,49 +1,61 @@
 package io.phenixdb.storage.index.proximity;
 
-import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
 import io.phenixdb.storage.kernel.NibbleKernels;
 import io.phenixdb.storage.kernel.VectorKernels;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The Euclidean space in which vectors are quantized. A vector is scaled to unit length for cosine
- * and angular distance, centred, padded and rotated. The rotation makes its components roughly
- * normal. Immutable and thread-safe.
+ * The space in which vectors are quantized. A vector of the {@link IndexSpace} is centred, padded
+ * and rotated, which makes its components roughly normal. The result is its <em>image</em>.
+ * Immutable.
+ *
+ * @param flips the signs that precede each of two Hadamard transforms
+ * @param subspace what the codes cover, or null if they cover the whole image
  */
-final class CodeSpace {
+record CodeSpace(float[] mean, float[] flips, @Nullable Subspace subspace) {
   private static final VectorKernels KERNELS = VectorKernels.best();
-  private static final int MEAN_SAMPLE = 4096;
 
-  private final Distance distance;
-  private final int dimension;
-  private final int length;
-  private final int window;
-  private final float[] flips;
-  private final float[] mean;
+  /** Pairs of near vectors from which the mean and the subspace are learned. */
+  private static final int SAMPLED_PAIRS = 3072;
 
-  /** A space that is centred on a sample of the vectors in these slots. */
-  CodeSpace(VectorStore store, Distance distance, int[] slots) {
-    this.distance = distance;
-    this.dimension = store.dimension();
-    this.length = lengthFor(dimension);
-    this.window = Integer.highestOneBit(length);
-    this.flips = new float[2 * window];
-    this.mean = new float[dimension];
-    SplittableRandom random = new SplittableRandom(dimension);
+  /** Limits the memory of that sample for very long vectors. */
+  private static final int SAMPLED_FLOATS = 6 << 20;
+
+  /** Learns a space from rows in an order in which near vectors follow each other. */
+  static CodeSpace train(VectorStore store, IndexSpace space, long[] order) {
+    int length = lengthFor(space.dimension());
+    SplittableRandom random = new SplittableRandom(order.length);
+    int[] slots =
+        random
+            .ints(Math.min(SAMPLED_PAIRS, SAMPLED_FLOATS / 2 / length), 0, order.length - 1)
+            .flatMap(first -> IntStream.of(first, first + 1))
+            .map(place -> Math.max(0, store.find(order[place])))
+            .toArray();
+    float[][] images = new float[slots.length][length];
+    float[] mean =
+        store.reading(
+            slots,
+            0,
+            slots.length,
+            () -> {
+              IntStream.range(0, slots.length)
+                  .forEach(i -> space.project(store, slots[i], images[i], 0));
+              return space.mean(store, slots, 0, slots.length);
+            });
+    float[] flips = new float[2 * Integer.highestOneBit(length)];
     for (int i = 0; i < flips.length; i++) {
       flips[i] = random.nextBoolean() ? 1 : -1;
     }
-    float[] vector = new float[dimension];
-    int sampled = Math.min(slots.length, MEAN_SAMPLE);
-    for (int i = 0; i < sampled; i++) {
-      store.read(slots[(int) ((long) i * slots.length / sampled)], vector, 0);
-      float weight = scale(vector) / sampled;
-      for (int j = 0; j < dimension; j++) {
-        mean[j] += vector[j] * weight;
-      }
-    }
+    Arrays.stream(images).forEach(new CodeSpace(mean, flips, null)::rotate);
+    return new CodeSpace(mean, flips, Subspace.of(images));
   }
 
   static int lengthFor(int dimension) {
@@ -51,37 +63,41 @@ final class CodeSpace {
   }
 
   /** Components of an image, a multiple of 64. */
-  int length() {
-    return length;
+  int imageLength() {
+    return lengthFor(mean.length);
   }
 
-  /** Writes the image of a vector, and returns its squared norm. */
-  float project(float[] vector, float[] image) {
-    float scale = scale(vector);
-    for (int i = 0; i < dimension; i++) {
-      image[i] = vector[i] * scale - mean[i];
+  /** Components of a code, a multiple of 64. */
+  int codeLength() {
+    return subspace == null ? imageLength() : subspace.length();
+  }
+
+  /** Replaces a vector with its image, and returns the squared norm of that. */
+  float rotate(float[] image) {
+    for (int i = 0; i < mean.length; i++) {
+      image[i] -= mean[i];
     }
-    Arrays.fill(image, dimension, length, 0);
+    Arrays.fill(image, mean.length, image.length, 0);
+    int window = flips.length / 2;
     for (int round = 0; round < 2; round++) {
-      int start = round * (length - window);
+      int start = round * (image.length - window);
       KERNELS.multiply(image, start, flips, round * window, window);
       KERNELS.hadamard(image, start, window);
     }
-    return KERNELS.dot(image, 0, image, 0, length);
+    return KERNELS.dot(image, 0, image, 0, image.length);
   }
 
-  private float scale(float[] vector) {
-    if (distance != Distance.COSINE && distance != Distance.ANGULAR) {
-      return 1;
-    }
-    float squaredNorm = KERNELS.dot(vector, 0, vector, 0, dimension);
-    return squaredNorm > 0 ? (float) (1 / Math.sqrt(squaredNorm)) : 0;
+  void write(StructureWriter out) throws IOException {
+    out.writeFloats(mean, mean.length);
+    out.writeFloats(flips, flips.length);
+    Subspace.write(subspace, out);
   }
 
-  /** The squared distance between images that a rank stands for. */
-  double squaredDistance(double rank) {
-    return distance == Distance.COSINE
-        ? 2 * rank
-        : distance == Distance.ANGULAR ? 2 * (1 - Math.cos(Math.PI * rank)) : rank;
+  static CodeSpace read(StructureReader in, int dimension) {
+    int length = lengthFor(dimension);
+    return new CodeSpace(
+        in.readFloats(dimension),
+        in.readFloats(2 * Integer.highestOneBit(length)),
+        Subspace.read(in, length));
   }
 }

@@ -4,8 +4,8 @@ import io.phenixdb.storage.kernel.NibbleKernels;
 import java.util.Arrays;
 
 /**
- * A list of four-bit codes of one length. Codes are only added. One thread writes while any number
- * read the codes that were added before they started.
+ * Some four-bit codes of one length, one after the other in an array. Any number of threads may
+ * compute with codes that nobody changes.
  *
  * <p>The code of a vector y has the components u = nibble - 7.5. With the slope s = |y|^2 / (u .
  * y), the inner product of y with a query q is about s (u . q). The error of s u is orthogonal to
@@ -20,9 +20,6 @@ final class Codes {
   private static final double STEP = 0.335;
 
   private static final NibbleKernels KERNELS = NibbleKernels.best();
-  private static final int CHUNK_BITS = 10;
-  private static final int MASK = (1 << CHUNK_BITS) - 1;
-  private static final int CACHE_LINE_INTS = 16;
 
   // The ints before each code.
   private static final int OFFSET = 0;
@@ -32,32 +29,39 @@ final class Codes {
 
   private final int length;
   private final int stride;
-  private volatile int[][] chunks = {};
-  private int count;
+  private final int[] ints;
 
-  /** For vectors of a length that is a multiple of 64. */
-  Codes(int length) {
+  /** Room for codes of vectors whose length is a multiple of 64. */
+  Codes(int length, int capacity) {
     this.length = length;
-    this.stride = bytesPerCode(length) / Integer.BYTES;
+    this.stride = intsPerCode(length);
+    this.ints = new int[capacity * stride];
   }
 
-  static int bytesPerCode(int length) {
-    return HEADER * Integer.BYTES + length / 2;
+  static int intsPerCode(int length) {
+    return HEADER + length / NibbleKernels.BLOCK * NibbleKernels.BLOCK_INTS;
   }
 
-  long memoryBytes() {
-    return (long) chunks.length * bytesPerCode(length) << CHUNK_BITS;
+  int capacity() {
+    return ints.length / stride;
   }
 
-  /** Adds the code of a vector whose components are roughly normal. */
-  void add(float[] vector, float squaredNorm, float offset) {
-    if (count >> CHUNK_BITS == chunks.length) {
-      int[][] more = Arrays.copyOf(chunks, chunks.length + 1);
-      more[chunks.length] = new int[stride << CHUNK_BITS];
-      chunks = more;
-    }
-    int[] codes = chunks[count >> CHUNK_BITS];
-    int at = (count++ & MASK) * stride;
+  int[] ints() {
+    return ints;
+  }
+
+  private static int word(int component) {
+    return HEADER + (component >> 6) * NibbleKernels.BLOCK_INTS + ((component & 15) >> 1);
+  }
+
+  private static int shift(int component) {
+    return (component & 1) * 16 + (component >> 4 & 3) * 4;
+  }
+
+  /** Encodes a vector whose components are roughly normal. */
+  void encode(int place, float[] vector, float squaredNorm, float offset) {
+    int at = place * stride;
+    Arrays.fill(ints, at, at + stride, 0);
     float inverseStep = (float) (1 / (STEP * Math.sqrt(squaredNorm / length)));
     float alignment = 0;
     int sum = 0;
@@ -65,97 +69,58 @@ final class Codes {
       int nibble = Math.max(0, Math.min(15, (int) (vector[i] * inverseStep + 8)));
       alignment += (nibble - 7.5f) * vector[i];
       sum += nibble;
-      int word = (i >> 6) * NibbleKernels.BLOCK_INTS + ((i & 15) >> 1);
-      codes[at + HEADER + word] |= nibble << ((i & 1) * 16 + (i >> 4 & 3) * 4);
+      ints[at + word(i)] |= nibble << shift(i);
     }
     float slope = squaredNorm / alignment;
-    codes[at + OFFSET] = Float.floatToRawIntBits(offset);
-    codes[at + SLOPE] = Float.floatToRawIntBits(Float.isFinite(slope) ? slope : 0);
-    codes[at + NIBBLE_SUM] = sum;
+    ints[at + OFFSET] = Float.floatToRawIntBits(offset);
+    ints[at + SLOPE] = Float.floatToRawIntBits(Float.isFinite(slope) ? slope : 0);
+    ints[at + NIBBLE_SUM] = sum;
+  }
+
+  /**
+   * Writes the vector that the first code stands for. Returns its offset, or NaN if it was never
+   * encoded.
+   */
+  float decodeFirst(float[] vector) {
+    float slope = Float.intBitsToFloat(ints[SLOPE]);
+    for (int i = 0; i < length; i++) {
+      vector[i] = slope * ((ints[word(i)] >>> shift(i) & 15) - 7.5f);
+    }
+    return ints[NIBBLE_SUM] == 0 ? Float.NaN : Float.intBitsToFloat(ints[OFFSET]);
   }
 
   /** Estimates the squared distance between two of the vectors. */
   float estimate(int first, int second) {
-    int[][] all = chunks;
-    int[] left = all[first >> CHUNK_BITS];
-    int[] right = all[second >> CHUNK_BITS];
-    int leftAt = (first & MASK) * stride;
-    int rightAt = (second & MASK) * stride;
+    int left = first * stride;
+    int right = second * stride;
     int nibbles =
-        KERNELS.dot(left, leftAt + HEADER, right, rightAt + HEADER, length / NibbleKernels.BLOCK);
-    int sums = left[leftAt + NIBBLE_SUM] + right[rightAt + NIBBLE_SUM];
+        KERNELS.dot(ints, left + HEADER, ints, right + HEADER, length / NibbleKernels.BLOCK);
+    int sums = ints[left + NIBBLE_SUM] + ints[right + NIBBLE_SUM];
     float product = (4 * nibbles - 30 * sums + 225 * length) / 4f;
     float slopes =
-        Float.intBitsToFloat(left[leftAt + SLOPE]) * Float.intBitsToFloat(right[rightAt + SLOPE]);
-    return Float.intBitsToFloat(left[leftAt + OFFSET])
-        + Float.intBitsToFloat(right[rightAt + OFFSET])
+        Float.intBitsToFloat(ints[left + SLOPE]) * Float.intBitsToFloat(ints[right + SLOPE]);
+    return Float.intBitsToFloat(ints[left + OFFSET])
+        + Float.intBitsToFloat(ints[right + OFFSET])
         - 2 * slopes * product;
   }
 
-  /** Codes that are compared with a query together. Reusable; confined to one thread. */
-  final class Batch {
-    final int[] members;
-    final float[] estimates;
-    private final int[] places;
-    private final int[] products;
-
-    /** The sum of what was loaded ahead; without it the loads would be optimized away. */
-    @SuppressWarnings("UnusedVariable")
-    private int loaded;
-
-    Batch(int capacity) {
-      members = new int[capacity];
-      estimates = new float[capacity];
-      places = new int[2 * capacity];
-      products = new int[capacity];
+  /** Estimates the squared distances of the first vectors. */
+  void estimateDistances(QuantizedVector query, int count, int[] scratch, float[] out) {
+    KERNELS.dotMany(query.weights(), ints, HEADER, stride, count, scratch);
+    float factor = -2 * query.unit();
+    for (int i = 0, at = 0; i < count; i++, at += stride) {
+      out[i] =
+          query.offset()
+              + Float.intBitsToFloat(ints[at + OFFSET])
+              + factor * Float.intBitsToFloat(ints[at + SLOPE]) * scratch[i];
     }
+  }
 
-    /** Estimates the squared distances of the first members. */
-    void estimateDistances(QuantizedVector query, int size) {
-      int[][] all = locate(size);
-      loadAhead(all, size);
-      estimate(all, query, size, query.offset(), -2 * query.unit());
-    }
-
-    /** Estimates the inner products with the first members, whose offsets are zero. */
-    void estimateProducts(QuantizedVector query, int size) {
-      estimate(locate(size), query, size, 0, query.unit());
-    }
-
-    private int[][] locate(int size) {
-      for (int i = 0; i < size; i++) {
-        places[2 * i] = members[i] >> CHUNK_BITS;
-        places[2 * i + 1] = (members[i] & MASK) * stride + HEADER;
-      }
-      return chunks;
-    }
-
-    private void estimate(int[][] all, QuantizedVector query, int size, float base, float factor) {
-      KERNELS.dotMany(query.weights(), all, places, size, products);
-      for (int i = 0; i < size; i++) {
-        int[] codes = all[places[2 * i]];
-        int at = places[2 * i + 1] - HEADER;
-        estimates[i] =
-            base
-                + Float.intBitsToFloat(codes[at + OFFSET])
-                + factor * Float.intBitsToFloat(codes[at + SLOPE]) * products[i];
-      }
-    }
-
-    /** Reads each cache line of the codes, so that the misses overlap. Java has no prefetch. */
-    private void loadAhead(int[][] all, int size) {
-      int sum = 0;
-      for (int i = 0; i < size; i++) {
-        int[] codes = all[places[2 * i]];
-        int first = places[2 * i + 1] - HEADER;
-        int last = first + stride - 1;
-        // The mask keeps C2 from unrolling this short loop.
-        for (int at = first; at < last; at = (at + CACHE_LINE_INTS) & Integer.MAX_VALUE) {
-          sum += codes[at];
-        }
-        sum += codes[last];
-      }
-      loaded += sum;
+  /** Estimates the inner products with all vectors. */
+  void estimateProducts(QuantizedVector query, int[] scratch, float[] out) {
+    KERNELS.dotMany(query.weights(), ints, HEADER, stride, out.length, scratch);
+    for (int i = 0; i < out.length; i++) {
+      out[i] = query.unit() * Float.intBitsToFloat(ints[i * stride + SLOPE]) * scratch[i];
     }
   }
 }

@@ -1,137 +1,212 @@
 package io.phenixdb.storage.index.proximity;
 
 import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.ParallelRanges;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
-import java.util.Arrays;
-import java.util.SplittableRandom;
+import java.io.IOException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proximity graph and the steps that build it. One thread builds and extends it.
+ * The nodes, codes and links of a proximity graph. A new row gets its node and code at once.
+ * Searches estimate its distance until the background has linked it.
  *
- * <p>The first nodes are numbered in the order of the tree's leaves, so that neighbours are close
- * in memory. They are linked from coarse to fine: every 64th node, then every 8th, then the rest.
- * The early passes make the long links, and the last one finds most codes in the cache.
+ * <p>Thread-safe. This object's lock guards changes to nodes and codes, and {@link #linking} is
+ * taken before it. A reader may see a list of links that mixes two versions, which does no harm to
+ * a search.
  */
 final class Graph {
-  private static final int[] STRIDES = {64, 8, 1};
-
-  /** Encoding a node costs about this fraction of linking it. */
-  private static final int ENCODED_PER_LINKED = 4;
-
-  /** Pairs of near vectors from which the subspace is learned. */
-  private static final int SAMPLED_PAIRS = 3072;
-
-  /** Limits the memory of that sample for very long vectors. */
-  private static final int SAMPLED_FLOATS = 6 << 20;
-
   private final VectorStore store;
-  private final CodeSpace space;
-  private final @Nullable Subspace subspace;
+  private final GraphOptions options;
+  private final IndexSpace space;
   private final Nodes nodes;
-  private final Linker linker;
 
-  /** The slots and rows of the first nodes, until they are encoded. */
-  private Backlog initial;
+  /** Null if distances are computed from the vectors. */
+  private final @Nullable CodeSpace codeSpace;
 
-  private int pass;
-  private int cursor;
-  private int[] entries = {0};
+  private final Records codes;
+  private final @Nullable CodeEstimator encoder;
+  private final Object linking = new Object();
+  private volatile Links links;
 
-  /** A graph that is to be built over these rows, in their order. */
-  Graph(VectorStore store, Distance distance, Backlog rows) {
+  /**
+   * The links of the first {@code count} nodes, which is 0 for a graph that has only codes.
+   *
+   * @param records for each node the numbers of its neighbours plus one, and then zeros
+   * @param entries the nodes from which walks start
+   */
+  record Links(Records records, int count, int[] entries) {}
+
+  /** A graph whose nodes have neither codes nor links yet. */
+  Graph(
+      VectorStore store,
+      GraphOptions options,
+      IndexSpace space,
+      @Nullable CodeSpace codeSpace,
+      Nodes nodes) {
     this.store = store;
-    this.initial = rows;
-    this.space = new CodeSpace(store, distance, rows.copyOfSlots());
-    this.subspace = Subspace.of(nearPairs(store, space, rows));
-    this.nodes = new Nodes(space.length(), subspace == null ? 0 : subspace.length());
-    this.linker = new Linker(store, space, subspace, nodes);
+    this.options = options;
+    this.space = space;
+    this.codeSpace = codeSpace;
+    this.nodes = nodes;
+    this.codes = new Records(codeSpace == null ? 0 : Codes.intsPerCode(codeSpace.codeLength()));
+    this.encoder = codeSpace == null ? null : new CodeEstimator(space, codeSpace, codes);
+    this.links = new Links(new Records(options.degree()), 0, new int[0]);
   }
 
-  /** The images of rows that follow each other, which are nearly always in the same leaf. */
-  private static float[][] nearPairs(VectorStore store, CodeSpace space, Backlog rows) {
-    SplittableRandom random = new SplittableRandom(rows.count());
-    float[] vector = new float[store.dimension()];
-    int pairs = Math.min(SAMPLED_PAIRS, SAMPLED_FLOATS / 2 / space.length());
-    float[][] images = new float[2 * pairs][space.length()];
-    for (int pair = 0; pair < pairs; pair++) {
-      int first = random.nextInt(rows.count() - 1);
-      for (int i = 0; i < 2; i++) {
-        store.read(rows.slot(first + i), vector, 0);
-        space.project(vector, images[2 * pair + i]);
-      }
-    }
-    return images;
+  VectorStore store() {
+    return store;
+  }
+
+  GraphOptions options() {
+    return options;
+  }
+
+  IndexSpace space() {
+    return space;
   }
 
   Nodes nodes() {
     return nodes;
   }
 
-  /** The nodes from which walks start, spread over all linked nodes. Never modified. */
-  int[] entries() {
-    return entries;
+  Links links() {
+    return links;
   }
 
-  /** Makes a search for one thread. */
-  GraphSearch newSearch() {
-    return new GraphSearch(store, space, new Query(space, subspace), nodes);
+  boolean hasCodes() {
+    return codeSpace != null;
   }
 
-  boolean isBuilt() {
-    return pass == STRIDES.length;
+  boolean hasLinks() {
+    return links.count > 0;
   }
 
-  /** Does the work of linking about so many of the first nodes. */
-  void build(int budget) {
-    if (initial.count() > 0) {
-      int count = Math.min(initial.count(), budget * ENCODED_PER_LINKED);
-      encode(initial, count);
-      initial = initial.withoutFirst(count);
-      return;
-    }
-    for (int linked = 0; linked < budget && !isBuilt(); ) {
-      if (cursor >= nodes.count()) {
-        entries = spreadEntries();
-        cursor = 0;
-        pass++;
-        continue;
+  /** The nodes that wait for their links. */
+  int unlinked() {
+    int linked = links.count;
+    return linked == 0 ? 0 : nodes.count() - linked;
+  }
+
+  /** The size of a node outside the heap. */
+  int nodeBytes() {
+    return Integer.BYTES * (codes.stride() + options.degree());
+  }
+
+  /** Makes an estimator for one thread. */
+  Estimator newEstimator() {
+    return codeSpace == null
+        ? new ExactEstimator(store, space, nodes)
+        : new CodeEstimator(space, codeSpace, codes);
+  }
+
+  /** Adds a node for a row, unless it has one. */
+  synchronized void add(long rowId, float[] values, int offset) {
+    if (nodes.find(rowId) == Nodes.NONE) {
+      if (encoder != null) {
+        codes.reserve(nodes.count() + 1);
+        encoder.encode(nodes.count(), values, offset);
       }
-      if (pass == 0 || cursor % STRIDES[pass - 1] != 0) {
-        int previous = Math.max(0, cursor - STRIDES[pass]);
-        linker.link(cursor, pass == 0 ? new int[] {0, previous} : nearbyEntries(previous));
-        linked++;
+      nodes.add(rowId);
+    }
+  }
+
+  synchronized void remove(long rowId) {
+    nodes.remove(rowId);
+  }
+
+  /** Applies the changes of the store of which the graph was not told. O(rows). */
+  void catchUp() {
+    nodes.rowIds(0).filter(rowId -> store.find(rowId) < 0).forEach(this::remove);
+    float[] vector = new float[store.dimension()];
+    store
+        .rowIds()
+        .forEach(rowId -> {
+          if (nodes.find(rowId) == Nodes.NONE && store.vectors().read(rowId, vector, 0)) {
+            add(rowId, vector, 0);
+          }
+        });
+  }
+
+  /** Writes the codes of rows that have nodes, on all cores. Only before the graph is used. */
+  void encode(long[] rowIds) {
+    codes.reserve(nodes.count());
+    ParallelRanges.run(
+        rowIds.length,
+        (start, end) -> {
+          CodeEstimator own = (CodeEstimator) newEstimator();
+          float[] vector = new float[store.dimension()];
+          for (int i = start; i < end; i++) {
+            int node = nodes.find(rowIds[i]);
+            if (node != Nodes.NONE && store.vectors().read(rowIds[i], vector, 0)) {
+              own.encode(node, vector, 0);
+            }
+          }
+        });
+  }
+
+  /** Runs work that writes links, and publishes its result. */
+  void link(Function<Records, Links> work) {
+    synchronized (linking) {
+      links = work.apply(links.records);
+    }
+  }
+
+  /** Starts or stops keeping copies of the codes and links on the heap. */
+  void cacheOnHeap(boolean wanted) {
+    synchronized (linking) {
+      links.records.cacheOnHeap(wanted);
+      synchronized (this) {
+        codes.cacheOnHeap(wanted);
       }
-      cursor += STRIDES[pass];
     }
   }
 
-  /** The previous node of the pass, and the following one of the pass before. */
-  private int[] nearbyEntries(int previous) {
-    int following = Math.ceilDiv(cursor, STRIDES[pass - 1]) * STRIDES[pass - 1];
-    return new int[] {previous, following < nodes.count() ? following : previous};
+  long heapBytes() {
+    return nodes.memoryBytes() + codes.heapBytes() + links.records.heapBytes();
   }
 
-  /** Adds and links the first rows of a backlog, once the graph is built. */
-  void extend(Backlog rows, int count) {
-    int first = nodes.count();
-    encode(rows, count);
-    for (int node = first; node < nodes.count(); node++) {
-      linker.link(node, entries);
+  void dropLinks() {
+    link(_ -> new Links(new Records(options.degree()), 0, new int[0]));
+  }
+
+  /** Writers wait only while the pages are listed. */
+  void save(StructureWriter out) throws IOException {
+    Links saved;
+    int count;
+    synchronized (linking) {
+      saved = links;
+      saved.records.save(out, saved.count);
+      synchronized (this) {
+        count = nodes.count();
+        codes.save(out, hasCodes() ? count : 0);
+      }
     }
-    entries = spreadEntries();
-  }
-
-  private void encode(Backlog rows, int count) {
-    for (int i = 0; i < count; i++) {
-      linker.encode(rows.slot(i), rows.rowId(i));
+    out.writeDouble(space.squaredNormBound());
+    out.writeInt(hasCodes() ? 1 : 0);
+    if (codeSpace != null) {
+      codeSpace.write(out);
     }
+    nodes.save(out, count);
+    out.writeInt(saved.count);
+    out.writeInt(saved.entries.length);
+    out.writeInts(saved.entries, saved.entries.length);
   }
 
-  private int[] spreadEntries() {
-    int coarse = Math.ceilDiv(nodes.count(), STRIDES[0]);
-    int[] spread = new int[Math.min(coarse, (int) Math.sqrt(nodes.count()) / 4 + 1)];
-    Arrays.setAll(spread, i -> (int) ((long) i * coarse / spread.length) * STRIDES[0]);
-    return spread;
+  static Graph read(
+      StructureReader in, VectorStore store, Distance distance, GraphOptions options) {
+    IndexSpace space = new IndexSpace(distance, store.dimension(), (float) in.readDouble());
+    CodeSpace codeSpace = in.readInt(0, 1) == 0 ? null : CodeSpace.read(in, space.dimension());
+    Graph graph = new Graph(store, options, space, codeSpace, Nodes.read(in));
+    int linked = in.readInt(0, graph.nodes.count());
+    int[] entries = new int[in.readInt(0, linked)];
+    in.readInts(entries, entries.length);
+    graph.links.records.restore(in, linked);
+    graph.links = new Links(graph.links.records, linked, entries);
+    graph.codes.restore(in, graph.hasCodes() ? graph.nodes.count() : 0);
+    return graph;
   }
 }

@@ -1,32 +1,46 @@
 package io.phenixdb.storage.index.proximity;
 
+import io.phenixdb.storage.runtime.file.PageCache;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
-/** The heap that the proximity graphs of a database may take together. Thread-safe. */
+/** The memory that the proximity graphs of a database may take together. Thread-safe. */
 public final class GraphBudget {
-  private final long limitBytes;
+  private final LongPredicate fits;
   private final Map<ProximityIndex, Long> reserved = new HashMap<>();
   private long reservedBytes;
 
   /** A budget of so many bytes. */
   public GraphBudget(long limitBytes) {
-    this.limitBytes = limitBytes;
+    this(bytes -> bytes <= limitBytes);
   }
 
-  /** A budget of a quarter of this JVM's heap. */
-  public static GraphBudget ofHeap() {
-    return new GraphBudget(Runtime.getRuntime().maxMemory() / 4);
+  private GraphBudget(LongPredicate fits) {
+    this.fits = fits;
+  }
+
+  /**
+   * A budget of half the memory beside the heap. A walk that waits for the disk would be slower
+   * than the tree.
+   */
+  public static GraphBudget ofMachine() {
+    return new GraphBudget(bytes -> PageCache.holds(2 * bytes));
   }
 
   /** Whether a graph may have this size, given the reservations of the others. */
   synchronized boolean allows(ProximityIndex owner, long bytes) {
-    return reservedBytes - reserved.getOrDefault(owner, 0L) + bytes <= limitBytes;
+    return fits.test(reservedBytes - reserved.getOrDefault(owner, 0L) + bytes);
   }
 
   /** Replaces the reservation of a graph; 0 releases it. */
   synchronized void reserve(ProximityIndex owner, long bytes) {
     Long before = bytes == 0 ? reserved.remove(owner) : reserved.put(owner, bytes);
     reservedBytes += bytes - (before == null ? 0 : before);
+  }
+
+  /** Whether all graphs together are small enough to be cached on the heap. */
+  synchronized boolean fitsHeap() {
+    return reservedBytes <= Runtime.getRuntime().maxMemory() / 8;
   }
 }

@@ -1,173 +1,240 @@
 package io.phenixdb.storage.index.proximity;
 
+import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
 import io.phenixdb.storage.index.vector.NearestRows;
-import io.phenixdb.storage.index.vector.Ranking;
-import io.phenixdb.storage.index.vector.RowFilter;
-import io.phenixdb.storage.index.vector.SlotRanker;
+import io.phenixdb.storage.index.vector.RowRanker;
+import io.phenixdb.storage.index.vector.SearchCancellation;
+import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorStore;
-import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One search: a walk by coarse codes, better estimates from the full codes for its best nodes, and
- * the exact ranking of the candidates that those cannot rule out. Reusable; confined to one thread.
+ * One search, which can be resumed for more rows. Reusable; confined to one thread.
+ *
+ * <ol>
+ *   <li>It fills a {@link Beam}, by a walk or with the nodes of some rows.
+ *   <li>It tests the nodes against the filters, best estimate first, and widens the beam until its
+ *       width covers k accepted rows. Tombstones and invisible rows are simply rejected.
+ *   <li>It ranks accepted rows exactly, until their estimates rule out the rest.
+ * </ol>
  */
 final class GraphSearch {
-  /** Standard errors by which an estimate is lowered before it rules a candidate out. */
-  private static final double SLACK = 1.5;
+  private static final int TESTED = NodeKey.ACCEPTED | NodeKey.DONE;
+  private static final int MAX_BATCH = 2048;
 
-  /** Candidates that are ranked together after the first k. */
-  private static final int TOGETHER = 4;
-
-  /** Nodes whose full codes are read, for each row that is wanted. */
-  private static final int REFINED_PER_ROW = 4;
-
-  private final VectorStore store;
-  private final CodeSpace space;
+  private final Graph graph;
   private final Nodes nodes;
-  private final Query query;
-  private final BeamSearch beam;
-  private final SlotRanker ranker;
-  private Codes.Batch refined;
+  private final Estimator estimator;
+  private final BeamSearch walk;
+  private final Beam beam;
+  private final RowRanker ranker;
+  private final RankedRows ranked = new RankedRows();
+  private final long[] testedRows = new long[MAX_BATCH];
+  private final int[] testedPlaces = new int[MAX_BATCH];
+  private final int[] positions = new int[MAX_BATCH];
+  private final long[] pendingRows = new long[Long.SIZE];
+  private final float[] pendingEstimates = new float[Long.SIZE];
 
-  /** See {@link NodeKey}. */
-  private long[] candidates = {};
+  private @Nullable Object series;
+  private boolean walking;
+  private long estimatedBefore;
+  private int width;
+  private int tested;
+  private int accepted;
 
-  private int[] slots = new int[64];
-  private long[] rowIds = new long[64];
-  private int pending;
+  GraphSearch(Graph graph) {
+    this.graph = graph;
+    this.nodes = graph.nodes();
+    this.estimator = graph.newEstimator();
+    this.walk = new BeamSearch(estimator, graph.links().records());
+    this.beam = walk.beam();
+    this.ranker = new RowRanker(graph.store());
+  }
 
-  /** Rows that were offered. A row that is removed and added again has two nodes. */
-  private long[] offered = new long[64];
+  /** Whether it has served the previous search of a {@linkplain RowFilter#series series}. */
+  boolean continues(@Nullable Object other) {
+    return other != null && other.equals(series);
+  }
 
-  private int offeredCount;
-  private int ranked;
-  private int rejected;
+  /** Whether it walks rather than scans. */
+  boolean isWalking() {
+    return walking;
+  }
 
-  GraphSearch(VectorStore store, CodeSpace space, Query query, Nodes nodes) {
-    this.store = store;
-    this.space = space;
-    this.nodes = nodes;
-    this.query = query;
-    this.beam = new BeamSearch(nodes);
-    this.refined = nodes.full().new Batch(0);
-    this.ranker = new SlotRanker(store);
+  /** Nodes that all its searches have visited. */
+  long estimated() {
+    return estimatedBefore + walk.estimated();
+  }
+
+  /** Vectors that it has ranked exactly since it began. */
+  int ranked() {
+    return ranked.count();
+  }
+
+  /** Begins a walk, which leaves out a node unless that is {@link Nodes#NONE}. */
+  void beginWalk(SearchGoal goal, int avoided) {
+    walking = true;
+    Graph.Links links = graph.links();
+    int count = nodes.count();
+
+    if (begin(goal, count, links.count())) {
+      walk.avoid(avoided);
+      for (int entry : links.entries()) {
+        walk.enter(entry);
+      }
+    }
+  }
+
+  /** Begins a search among some rows, which estimates each and follows no links. */
+  void beginScan(SearchGoal goal, long[] rowIds) {
+    walking = false;
+    if (begin(goal, nodes.count(), 0)) {
+      for (long rowId : rowIds) {
+        walk.enter(nodes.find(rowId));
+      }
+      walk.sortEntered();
+    }
+  }
+
+  private boolean begin(SearchGoal goal, int count, int linked) {
+    series = goal.filter().series();
+    width = 0;
+    tested = 0;
+    accepted = 0;
+    ranked.clear();
+    estimatedBefore = estimated();
+    walk.begin(count, linked);
+    return estimator.aim(goal.ranking());
   }
 
   /**
-   * Walks to the candidates for k rows.
-   *
-   * @param avoided a node to leave out, or {@link Nodes#NONE}
+   * Widens the beam until it covers enough accepted rows. Returns false if that needs more than
+   * {@code maxWidth}, or if there are too few.
    */
-  void walk(Ranking ranking, int k, int[] entries, float reach, int avoided) {
-    offeredCount = 0;
-    ranked = 0;
-    rejected = 0;
-    beam.begin(Math.max(k, HeldBackQueries.K), reach);
-    if (avoided != Nodes.NONE) {
-      beam.avoid(avoided);
-    }
-    if (query.prepare(ranking.query())) {
-      beam.run(query.coarse(), entries);
-    }
-  }
+  boolean collect(SearchGoal goal, Effort effort, int minWidth, double maxWidth) {
+    int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
+    double needed = Math.max(wanted, Math.max(width, minWidth));
+    while (needed <= maxWidth) {
+      SearchCancellation.check();
+      width = (int) needed;
 
-  /**
-   * Offers the rows of the candidates that count.
-   *
-   * @return false if the walk found too few of them for the result to be trusted
-   */
-  boolean rankCandidates(Ranking ranking, RowFilter filter, NearestRows nearest) {
-    double errorPerDistance =
-        2 * SLACK * Codes.RELATIVE_ERROR * Math.sqrt(query.full().offset() / space.length());
-    double cutoff = Double.POSITIVE_INFINITY;
-    int count = refine(REFINED_PER_ROW * Math.max(nearest.limit(), HeldBackQueries.K));
-    int wanted = Math.min(count, nearest.limit());
-    for (int place = 0; place < count && NodeKey.estimate(candidates[place]) <= cutoff; place++) {
-      int node = NodeKey.node(candidates[place]);
-      add(nodes.slot(node), nodes.rowId(node));
-      if (pending == wanted) {
-        settle(ranking, filter, nearest);
-        double bound = Math.max(0, space.squaredDistance(nearest.bound()));
-        cutoff = nearest.complete() ? bound + errorPerDistance * Math.sqrt(bound) : cutoff;
-        wanted = TOGETHER;
+      walk.advance(width, effort.reach(width));
+
+      int found = 0;
+      int end = 0;
+      for (; end < beam.size() && found < wanted; end++) {
+        found += isAccepted(end, wanted - found, Float.POSITIVE_INFINITY, goal) ? 1 : 0;
       }
-    }
-    settle(ranking, filter, nearest);
-    return nearest.complete() && rejected <= Math.max(nearest.limit(), HeldBackQueries.K) / 2;
-  }
-
-  /** Puts at most so many of the beam's nodes in the order of their full codes' estimates. */
-  private int refine(int most) {
-    if (candidates.length < most) {
-      candidates = new long[most];
-      refined = nodes.full().new Batch(most);
-    }
-    int count = Math.min(most, beam.size());
-    for (int i = 0; i < count; i++) {
-      refined.members[i] = beam.node(i);
-    }
-    refined.estimateDistances(query.full(), count);
-    for (int i = 0; i < count; i++) {
-      NodeKey.insert(candidates, i, NodeKey.of(refined.estimates[i], refined.members[i]));
-    }
-    return count;
-  }
-
-  /** Offers the rows that are no nodes yet. */
-  void rankBacklog(Backlog backlog, Ranking ranking, RowFilter filter, NearestRows nearest) {
-    for (int i = 0; i < backlog.count(); i++) {
-      add(backlog.slot(i), backlog.rowId(i));
-    }
-    settle(ranking, filter, nearest);
-  }
-
-  private void add(int slot, long rowId) {
-    if (pending == slots.length) {
-      slots = Arrays.copyOf(slots, 2 * pending);
-      rowIds = Arrays.copyOf(rowIds, 2 * pending);
-    }
-    slots[pending] = slot;
-    rowIds[pending++] = rowId;
-  }
-
-  private void settle(Ranking ranking, RowFilter filter, NearestRows nearest) {
-    int count = pending;
-    pending = 0;
-    ranked += count;
-    double[] ranks = ranker.rank(ranking, slots, count);
-    for (int i = 0; i < count; i++) {
-      if (!nearest.wants(ranks[i], rowIds[i])) {
-        continue;
-      }
-      if (!store.holds(slots[i], rowIds[i]) || !filter.accepts(rowIds[i])) {
-        rejected++;
-      } else if (isFirstOffer(rowIds[i])) {
-        nearest.offer(ranks[i], rowIds[i]);
-      }
-    }
-  }
-
-  private boolean isFirstOffer(long rowId) {
-    for (int i = 0; i < offeredCount; i++) {
-      if (offered[i] == rowId) {
+      if (found == wanted && end <= width + width / 8) {
+        return true;
+      } else if (found < wanted && !beam.canWiden()) {
         return false;
       }
+      needed = Math.max(width + 1, end + (wanted - found) / share(goal));
     }
-    if (offeredCount == offered.length) {
-      offered = Arrays.copyOf(offered, 2 * offeredCount);
-    }
-    offered[offeredCount++] = rowId;
-    return true;
+    return false;
   }
 
-  /** Codes that the search has read. */
-  int estimated() {
-    return beam.estimated();
+  /** The expected share of accepted rows; the filter's own guess counts as one such row. */
+  private double share(SearchGoal goal) {
+    return (accepted + 1) / (tested + (walking ? 1 / goal.share() : 1));
   }
 
-  /** Vectors that the search has ranked exactly. */
-  int ranked() {
-    return ranked;
+  private boolean isAccepted(int place, int wanted, float cutoff, SearchGoal goal) {
+    if (!beam.has(place, TESTED)) {
+      test(
+          place,
+          (int) Math.min(MAX_BATCH, Math.ceil(Math.max(2, wanted) / share(goal))),
+          cutoff,
+          goal);
+    }
+    return beam.has(place, NodeKey.ACCEPTED);
+  }
+
+  /** Tests up to so many nodes from a place on, and asks the batch filter once. */
+  private void test(int from, int most, float cutoff, SearchGoal goal) {
+    int taken = 0;
+    for (int place = from;
+        place < beam.size() && taken < most && beam.estimate(place) <= cutoff;
+        place++) {
+      if (!beam.has(place, TESTED)) {
+        testedRows[taken] = nodes.rowId(beam.node(place));
+        testedPlaces[taken++] = place;
+      }
+    }
+    int count = 0;
+    for (int i = 0; i < taken; i++) {
+      if (testedRows[i] != VectorStore.EMPTY && goal.filter().accepts(testedRows[i])) {
+        positions[count] = count;
+        testedRows[count] = testedRows[i];
+        testedPlaces[count++] = testedPlaces[i];
+      } else {
+        beam.mark(testedPlaces[i], NodeKey.DONE);
+      }
+    }
+    int passed =
+        count > 0 && goal.asked() instanceof BatchFilter asked
+            ? asked.accepted(testedRows, count, positions)
+            : count;
+    for (int i = 0, next = 0; i < count; i++) {
+      boolean passes = next < passed && positions[next] == i;
+      next += passes ? 1 : 0;
+      beam.mark(testedPlaces[i], passes ? NodeKey.ACCEPTED : NodeKey.DONE);
+    }
+    tested += taken;
+    accepted += passed;
+  }
+
+  /** Offers the nearest accepted rows to the goal, and returns whether they are enough. */
+  boolean rank(SearchGoal goal, double slack) {
+    NearestRows nearest = goal.nearest();
+    ranked.offerTo(goal);
+    for (int place = 0; ; ) {
+      float cutoff = cutoff(goal, slack);
+      int missing = Math.max(nearest.limit(), HeldBackQueries.K) - ranked.count();
+      int wanted =
+          Math.clamp(
+              Math.max(missing, nearest.limit() / 8), ranker.batchSize(), pendingRows.length);
+      int count = 0;
+      for (; count < wanted && hasCandidate(place, cutoff); place++) {
+        if (isAccepted(place, Math.max(wanted - count, nearest.limit() / 4), cutoff, goal)
+            && !beam.has(place, NodeKey.DONE)) {
+          beam.mark(place, NodeKey.DONE);
+          pendingRows[count] = nodes.rowId(beam.node(place));
+          pendingEstimates[count++] = beam.estimate(place);
+        }
+      }
+      rankPending(count, goal);
+      if (count < wanted) {
+        return nearest.complete();
+      }
+    }
+  }
+
+  private boolean hasCandidate(int place, float cutoff) {
+    return (place < beam.size() || beam.admit(cutoff, Math.max(Long.SIZE, beam.size())))
+        && beam.estimate(place) <= cutoff;
+  }
+
+  private float cutoff(SearchGoal goal, double slack) {
+    if (!goal.nearest().complete()) {
+      return Float.POSITIVE_INFINITY;
+    }
+    double bound = estimator.squaredDistance(goal.nearest().bound(), goal.ranking());
+    return ranked.cutoff(bound, estimator.leastError(bound), slack);
+  }
+
+  private void rankPending(int count, SearchGoal goal) {
+    double[] ranks = ranker.rank(goal.ranking(), pendingRows, count);
+    for (int i = 0; i < count; i++) {
+      if (ranks[i] != Double.POSITIVE_INFINITY) {
+        goal.nearest().offer(ranks[i], pendingRows[i]);
+        ranked.add(
+            pendingRows[i],
+            ranks[i],
+            pendingEstimates[i] - estimator.squaredDistance(ranks[i], goal.ranking()));
+      }
+    }
   }
 }

@@ -1,123 +1,123 @@
 package io.phenixdb.storage.index.proximity;
 
-import io.phenixdb.storage.index.vector.VectorStore;
-import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
-/** Encodes vectors as nodes and links them into the graph. Confined to the graph's writer. */
+/**
+ * Links nodes into a graph. Each thread of a build has its own; they lock the node whose links they
+ * change.
+ */
 final class Linker {
-  /** The candidates among which the links of a node are chosen. */
-  private static final int WIDTH = 48;
-
   /** A candidate is pruned if a chosen link is nearer to it by this factor of squared distance. */
   private static final float ALPHA = 1.1f;
 
-  /** The links that pruning keeps at most; the rest of the list is room for backlinks. */
-  private static final int CHOSEN = 24;
-
-  private final VectorStore store;
-  private final CodeSpace space;
-  private final @Nullable Subspace subspace;
-  private final Nodes nodes;
-  private final Query query;
+  private final Records links;
+  private final Object[] locks;
+  private final Estimator estimator;
   private final BeamSearch search;
-  private final float[] vector;
-  private final float[] image;
-  private final float[] coordinates;
+  private final int width;
+  private final int degree;
+  private final int[] members;
 
-  /** Ascending {@link NodeKey}s. */
-  private final long[] candidates = new long[Math.max(WIDTH, Nodes.DEGREE + 1)];
+  /** Ascending {@link NodeKey}s of places in {@link #members}. */
+  private final long[] candidates;
 
-  private final int[] chosen = new int[CHOSEN];
+  /** Places in {@link #members}. Pruning leaves a quarter of the links free for backlinks. */
+  private final int[] chosen;
 
-  Linker(VectorStore store, CodeSpace space, @Nullable Subspace subspace, Nodes nodes) {
-    this.subspace = subspace;
-    this.coordinates = new float[subspace == null ? 0 : subspace.length()];
-    this.store = store;
-    this.space = space;
-    this.nodes = nodes;
-    this.query = new Query(space, subspace);
-    this.search = new BeamSearch(nodes);
-    this.vector = new float[store.dimension()];
-    this.image = new float[space.length()];
+  private final int[] list;
+
+  Linker(Graph graph, Records links, Object[] locks) {
+    this.links = links;
+    this.locks = locks;
+    this.estimator = graph.newEstimator();
+    this.search = new BeamSearch(estimator, links);
+    this.width = graph.options().buildEffort();
+    this.degree = links.stride();
+    this.members = new int[Math.max(width, degree + 2)];
+    this.candidates = new long[members.length];
+    this.chosen = new int[degree - degree / 4];
+    this.list = new int[degree];
   }
 
-  /** Adds a node for the row in a slot, unless the row is gone. */
-  void encode(int slot, long rowId) {
-    if (!read(slot, rowId)) {
+  /**
+   * Links a node with its nearest ones among the first {@code nodeCount}.
+   *
+   * @param nearby linked nodes from which the walk starts
+   * @param entries where it continues if those lead to too few
+   */
+  void link(int node, int nodeCount, int[] nearby, int[] entries) {
+    if (!estimator.aim(node)) {
       return;
     }
-    float squaredNorm = space.project(vector, image);
-    nodes.full().add(image, squaredNorm, squaredNorm);
-    if (subspace != null) {
-      subspace.project(image, coordinates);
-      float inside = VectorKernels.best().dot(coordinates, 0, coordinates, 0, coordinates.length);
-      nodes.coarse().add(coordinates, inside, subspace.offset(inside, squaredNorm));
-    }
-    nodes.add(slot, rowId);
-  }
-
-  private boolean read(int slot, long rowId) {
-    if (rowId == VectorStore.EMPTY || store.rowId(slot) != rowId) {
-      return false;
-    }
-    store.read(slot, vector, 0);
-    return store.holds(slot, rowId);
-  }
-
-  /** Links a node with its nearest nodes, which a walk from the entries finds. */
-  void link(int node, int[] entries) {
-    if (!read(nodes.slot(node), nodes.rowId(node)) || !query.prepare(vector)) {
-      return;
-    }
-    search.begin(WIDTH, 1);
+    search.begin(nodeCount, nodeCount);
     search.avoid(node);
-    search.run(query.coarse(), entries);
-    for (int i = 0; i < search.size(); i++) {
-      candidates[i] = NodeKey.of(search.estimate(i), search.node(i));
+    Beam beam = search.beam();
+    walk(nearby);
+    if (beam.size() < width) {
+      walk(entries);
     }
-    int count = choose(node, search.size());
-    for (int neighbour : Arrays.copyOf(chosen, count)) {
-      linkBack(neighbour, node);
+    for (int i = 0; i < beam.size(); i++) {
+      members[i] = beam.node(i);
+      candidates[i] = NodeKey.of(beam.estimate(i), i);
     }
+    estimator.hold(members, beam.size());
+    int count;
+    synchronized (locks[node % locks.length]) {
+      count = choose(node, beam.size());
+    }
+    for (int link : Arrays.copyOf(list, count)) {
+      synchronized (locks[(link - 1) % locks.length]) {
+        linkBack(link - 1, node);
+      }
+    }
+  }
+
+  private void walk(int[] starts) {
+    for (int start : starts) {
+      search.enter(start);
+    }
+    search.advance(width, 1);
   }
 
   private void linkBack(int node, int added) {
-    int[] links = nodes.links(node);
-    int start = Nodes.linksStart(node);
-    for (int at = start; at < start + Nodes.DEGREE; at++) {
-      if (links[at] == Nodes.NONE || links[at] == added) {
-        links[at] = added;
+    links.read(node, list, 0);
+    for (int i = 0; i < degree; i++) {
+      if (list[i] == 0 || list[i] == added + 1) {
+        list[i] = added + 1;
+        links.write(node, list, i, i + 1);
         return;
       }
+      members[i] = list[i] - 1;
     }
-    for (int i = 0; i <= Nodes.DEGREE; i++) {
-      int link = i < Nodes.DEGREE ? links[start + i] : added;
-      candidates[i] = NodeKey.of(nodes.coarse().estimate(node, link), link);
+    members[degree] = added;
+    members[degree + 1] = node;
+    estimator.hold(members, degree + 2);
+    for (int i = 0; i <= degree; i++) {
+      candidates[i] = NodeKey.of(estimator.between(degree + 1, i), i);
     }
-    Arrays.sort(candidates, 0, Nodes.DEGREE + 1);
-    choose(node, Nodes.DEGREE + 1);
+    Arrays.sort(candidates, 0, degree + 1);
+    choose(node, degree + 1);
   }
 
   /** Makes the candidates that lead in different directions the links of a node. */
   private int choose(int node, int candidateCount) {
     int count = 0;
-    for (int i = 0; i < candidateCount && count < CHOSEN; i++) {
+    for (int i = 0; i < candidateCount && count < chosen.length; i++) {
       int candidate = NodeKey.node(candidates[i]);
       float distance = NodeKey.estimate(candidates[i]);
-      boolean apart = true;
-      for (int j = 0; j < count && apart; j++) {
-        apart = ALPHA * nodes.coarse().estimate(chosen[j], candidate) > distance;
+      // Duplicates of the node would prune each other, so they get up to half of the links.
+      boolean apart = distance > 0 || 2 * count < chosen.length;
+      for (int j = 0; j < count && apart && distance > 0; j++) {
+        apart = ALPHA * estimator.between(chosen[j], candidate) > distance;
       }
       if (apart) {
         chosen[count++] = candidate;
       }
     }
-    int start = Nodes.linksStart(node);
-    for (int i = 0; i < Nodes.DEGREE; i++) {
-      nodes.links(node)[start + i] = i < count ? chosen[i] : Nodes.NONE;
+    for (int i = 0; i < degree; i++) {
+      list[i] = i < count ? members[chosen[i]] + 1 : 0;
     }
+    links.write(node, list, 0, degree);
     return count;
   }
 }

@@ -1,108 +1,83 @@
 package io.phenixdb.storage.index.proximity;
 
+import io.phenixdb.storage.index.vector.RowIdArray;
+import io.phenixdb.storage.index.vector.RowNumbers;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
+import io.phenixdb.storage.index.vector.VectorStore;
+import java.io.IOException;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
- * The nodes of the graph: for each its row, its codes and its links. Nodes are only added, and only
- * their links change. One thread writes while any number read. A reader may see a list of links
- * that mixes two versions, which does no harm to a search.
+ * The row of each node, and the node of each row. Nodes are only added; that of a removed row stays
+ * as a tombstone. One writer at a time, any number of readers.
  */
 final class Nodes {
-  /** The most links of a node: two cache lines. */
-  static final int DEGREE = 32;
-
-  /** Ends a list of fewer links. */
   static final int NONE = -1;
 
-  private static final int CHUNK_BITS = 10;
-  private static final int MASK = (1 << CHUNK_BITS) - 1;
-
-  // The ints of a node after its links.
-  private static final int SLOT = DEGREE;
-  private static final int ROW_ID = DEGREE + 1;
-  private static final int STRIDE = DEGREE + 3;
-
-  private final Codes full;
-  private final Codes coarse;
-  private final boolean reduced;
-  private volatile int[][] chunks = {};
-  private volatile int count;
-
-  /** Nodes with codes of a length, and with short codes of another unless that is 0. */
-  Nodes(int length, int reducedLength) {
-    this.reduced = reducedLength > 0;
-    this.full = new Codes(length);
-    this.coarse = reduced ? new Codes(reducedLength) : full;
-  }
-
-  /** The most bytes that a node takes for vectors of a dimension. */
-  static int maxBytesPerNode(int dimension) {
-    int length = CodeSpace.lengthFor(dimension);
-    return Integer.BYTES * STRIDE
-        + Codes.bytesPerCode(length)
-        + Codes.bytesPerCode(Subspace.maxLength(length));
-  }
-
-  /** The codes of the whole vectors. */
-  Codes full() {
-    return full;
-  }
-
-  /** The codes that walks read: those in the {@link Subspace} if there is one, or the full ones. */
-  Codes coarse() {
-    return coarse;
-  }
+  private final RowIdArray rowIds = new RowIdArray();
+  private final RowNumbers byRow = new RowNumbers();
 
   /** A reader may use the nodes below a count that it has read. */
   int count() {
-    return count;
+    return rowIds.length();
+  }
+
+  int tombstones() {
+    return count() - (int) byRow.size();
+  }
+
+  /** {@link VectorStore#EMPTY} for a tombstone. */
+  long rowId(int node) {
+    return rowIds.get(node);
+  }
+
+  /** The node of a row, or {@link #NONE}. */
+  int find(long rowId) {
+    return byRow.find(rowId);
+  }
+
+  /** The row ids from one on, ascending. */
+  LongStream rowIds(long from) {
+    return byRow.rowIds(from);
+  }
+
+  void add(long rowId) {
+    int node = count();
+    rowIds.set(node, rowId);
+    if (rowId != VectorStore.EMPTY) {
+      byRow.put(rowId, node);
+    }
+  }
+
+  void remove(long rowId) {
+    int node = find(rowId);
+    if (node != NONE) {
+      byRow.remove(rowId);
+      rowIds.set(node, VectorStore.EMPTY);
+    }
   }
 
   long memoryBytes() {
-    long own = (long) chunks.length * STRIDE * Integer.BYTES << CHUNK_BITS;
-    return own + full.memoryBytes() + (reduced ? coarse.memoryBytes() : 0);
+    return rowIds.memoryBytes() + byRow.memoryBytes();
   }
 
-  /** Adds a node without links, after its codes have been added. */
-  void add(int slot, long rowId) {
-    int node = count;
-    if (node >> CHUNK_BITS == chunks.length) {
-      int[][] more = Arrays.copyOf(chunks, chunks.length + 1);
-      more[chunks.length] = new int[STRIDE << CHUNK_BITS];
-      Arrays.fill(more[chunks.length], NONE);
-      chunks = more;
+  void save(StructureWriter out, int count) throws IOException {
+    out.writeInt(count);
+    for (int node = 0; node < count; node++) {
+      out.writeLong(rowId(node));
     }
-    int[] own = links(node);
-    own[linksStart(node) + SLOT] = slot;
-    own[linksStart(node) + ROW_ID] = (int) rowId;
-    own[linksStart(node) + ROW_ID + 1] = (int) (rowId >> 32);
-    count = node + 1;
   }
 
-  /** The slot that held the node's row when the node was added. */
-  int slot(int node) {
-    return links(node)[linksStart(node) + SLOT];
-  }
-
-  long rowId(int node) {
-    int[] own = links(node);
-    int at = linksStart(node) + ROW_ID;
-    return (long) own[at + 1] << 32 | Integer.toUnsignedLong(own[at]);
-  }
-
-  /** The array that has the links of a node from {@link #linksStart} on. */
-  int[] links(int node) {
-    return chunks[node >> CHUNK_BITS];
-  }
-
-  static int linksStart(int node) {
-    return (node & MASK) * STRIDE;
-  }
-
-  /** Reads each cache line of a node, so that misses overlap. The caller must keep the result. */
-  int loadAhead(int node) {
-    int[] own = links(node);
-    int start = linksStart(node);
-    return own[start] + own[start + STRIDE / 2] + own[start + STRIDE - 1];
+  static Nodes read(StructureReader in) {
+    Nodes nodes = new Nodes();
+    long[] batch = new long[4096];
+    for (int left = in.readInt(0, NodeKey.MAX_NODES); left > 0; left -= batch.length) {
+      int count = Math.min(left, batch.length);
+      in.readLongs(batch, count);
+      Arrays.stream(batch, 0, count).forEach(nodes::add);
+    }
+    return nodes;
   }
 }

@@ -1,138 +1,196 @@
 package io.phenixdb.storage.index.proximity;
 
-import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
 import io.phenixdb.storage.index.vector.RecallEstimate;
-import io.phenixdb.storage.index.vector.VectorStore;
+import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
+import java.io.IOException;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntToDoubleFunction;
-import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a walk must reach for each accuracy, measured with the graph's own vectors as queries. An
- * accuracy has no level if the tree achieves it at a lower cost. Immutable.
+ * The {@link Effort} for each accuracy, measured with the graph's own vectors as queries. An
+ * accuracy has none if the index achieves it at a lower cost without the graph. Immutable.
  */
 final class ReachCalibration {
-  static final ReachCalibration NONE = new ReachCalibration(new Level[100]);
-
   /** The cost of an estimate during a walk, in one-bit codes that the tree scans. */
-  private static final int ESTIMATE_COST = 6;
+  static final int ESTIMATE_COST = 6;
 
-  /** What a search of the tree spends beside its scan, in the same unit. */
-  private static final int TREE_OVERHEAD = 3_000;
+  private static final int MIN_ACCURACY = 80;
+  private static final int ACCURACIES = 100 - MIN_ACCURACY;
 
-  private static final float MAX_REACH = 2;
+  static final ReachCalibration NONE = new ReachCalibration(new Effort[ACCURACIES]);
+  static final ReachCalibration ASSUMED =
+      new ReachCalibration(Collections.nCopies(ACCURACIES, Effort.ASSUMED).toArray(Effort[]::new));
 
-  /**
-   * The walk for one accuracy.
-   *
-   * @param reach see {@link BeamSearch}
-   * @param recall what was measured
-   * @param estimates the mean number of codes that it read
-   */
-  record Level(float reach, double recall, int estimates) {}
+  /** The cost of ranking a vector, in estimates. */
+  private static final int RANK_COST = 8;
 
-  /** By accuracy in percent. */
-  private final @Nullable Level[] levels;
+  private static final double MIN_MARGIN = 0.01;
+  private static final double MAX_MARGIN = 2;
+  private static final double STEP = 1.1;
+  private static final double WIDE_STEP = 1.3;
 
-  private ReachCalibration(@Nullable Level[] levels) {
-    this.levels = levels;
+  private final @Nullable Effort[] efforts;
+
+  private ReachCalibration(@Nullable Effort[] efforts) {
+    this.efforts = efforts;
   }
 
-  /** The level for an accuracy below 100, or null. */
-  @Nullable Level level(int accuracyPercent) {
-    return levels[Math.max(accuracyPercent, 80)];
+  /** The effort for an accuracy below 100, or null. */
+  @Nullable Effort effort(int accuracyPercent) {
+    return efforts[Math.max(0, accuracyPercent - MIN_ACCURACY)];
   }
 
   boolean isUseful() {
-    return Arrays.stream(levels).anyMatch(Objects::nonNull);
+    return Arrays.stream(efforts).anyMatch(Objects::nonNull);
   }
 
   /**
-   * Tries growing reaches until each accuracy is promised, or the tree is cheaper.
+   * Tries growing reaches until each accuracy is promised, or the tree is cheaper. A filter that
+   * accepts a tenth of the rows gives the walks of width 100.
    *
    * @param firstRecent the first node that was added since the last measurement; the promises must
    *     also hold for these nodes alone, because data may drift
    * @param treeCodes the codes that the tree scans for an accuracy
    */
-  static ReachCalibration measure(
-      VectorStore store,
-      Distance distance,
-      Graph graph,
-      int firstRecent,
-      IntToDoubleFunction treeCodes) {
-    Nodes nodes = graph.nodes();
-    Sample all = new Sample(store, distance, graph, 0);
-    boolean drifted = firstRecent > 0 && (nodes.count() - firstRecent) * 50L >= nodes.count();
-    Sample recent = drifted ? new Sample(store, distance, graph, firstRecent) : all;
-    @Nullable Level[] levels = new Level[100];
-    int accuracy = 80;
-    for (float margin = 0.02f; accuracy < 100 && 1 + margin < MAX_REACH; margin *= 1.1f) {
-      RecallEstimate ofAll = all.recall(1 + margin);
-      RecallEstimate ofRecent = drifted ? recent.recall(1 + margin) : ofAll;
-      double cost = (double) ESTIMATE_COST * all.meanEstimates() - TREE_OVERHEAD;
-      for (; accuracy < 100; accuracy++) {
-        if (!ofAll.promises(accuracy / 100.0) || !ofRecent.promises(accuracy / 100.0)) {
-          break;
-        } else if (cost < treeCodes.applyAsDouble(accuracy)) {
-          levels[accuracy] = new Level(1 + margin, ofAll.mean(), all.meanEstimates());
-        }
-      }
-      if (cost > treeCodes.applyAsDouble(99)) {
-        break;
+  static ReachCalibration measure(Graph graph, int firstRecent, IntToDoubleFunction treeCodes) {
+    int linked = graph.links().count();
+    boolean drifted = firstRecent > 0 && (linked - firstRecent) * 50L >= linked;
+    List<HeldBackQueries> samples =
+        drifted ? List.of(sample(graph, 0), sample(graph, firstRecent)) : List.of(sample(graph, 0));
+    Sweep narrow = new Sweep(graph, samples, 0, STEP);
+    Sweep wide = new Sweep(graph, samples, 1, WIDE_STEP);
+    IntToDoubleFunction maxCost = accuracy -> treeCodes.applyAsDouble(accuracy) / ESTIMATE_COST;
+    @Nullable Effort[] efforts = new Effort[ACCURACIES];
+    for (int accuracy = MIN_ACCURACY;
+        accuracy < 100 && narrow.reach(accuracy, MAX_MARGIN, maxCost.applyAsDouble(99));
+        accuracy++) {
+      if (narrow.cost < maxCost.applyAsDouble(accuracy)) {
+        var _ = wide.reach(accuracy, narrow.margin, Double.MAX_VALUE);
+        efforts[accuracy - MIN_ACCURACY] =
+            new Effort(
+                narrow.margin,
+                wide.margin,
+                narrow.cost,
+                wide.cost,
+                narrow.recalls.getFirst().mean());
       }
     }
-    return new ReachCalibration(levels);
+    return new ReachCalibration(efforts);
   }
 
-  /** Queries that are drawn from the nodes after some first one. Each walks around its own node. */
-  private static final class Sample {
+  private static HeldBackQueries sample(Graph graph, int firstNode) {
+    int linked = graph.links().count();
+    SplittableRandom random = new SplittableRandom(linked);
+    return HeldBackQueries.draw(
+        graph.store(),
+        graph.space().distance(),
+        2,
+        HeldBackQueries.wanted(graph.store()),
+        () -> graph.nodes().rowId(random.nextInt(firstNode, linked)));
+  }
+
+  /**
+   * Measurements with growing margins at one point of the samples. Each query walks around its own
+   * node.
+   */
+  private static final class Sweep {
     private final Graph graph;
-    private final HeldBackQueries queries;
-    private final Map<Integer, Integer> nodeOfSlot = new HashMap<>();
-    private final LongAdder estimates = new LongAdder();
+    private final List<HeldBackQueries> samples;
+    private final int point;
+    private final double step;
+    private double margin = MIN_MARGIN;
+    private double slack;
+    private double cost;
+    private List<RecallEstimate> recalls = List.of();
 
-    Sample(VectorStore store, Distance distance, Graph graph, int first) {
+    Sweep(Graph graph, List<HeldBackQueries> samples, int point, double step) {
       this.graph = graph;
-      Nodes nodes = graph.nodes();
-      SplittableRandom random = new SplittableRandom(nodes.count());
-      this.queries =
-          HeldBackQueries.draw(
-              store,
-              distance,
+      this.samples = samples;
+      this.point = point;
+      this.step = step;
+    }
+
+    /** Raises the margin until an accuracy is promised, or returns false at a limit. */
+    boolean reach(int accuracyPercent, double maxMargin, double maxCost) {
+      if (slack != RankedRows.slack(accuracyPercent)) {
+        slack = RankedRows.slack(accuracyPercent);
+        measure();
+      }
+      while (!recalls.stream().allMatch(recall -> recall.promises(accuracyPercent / 100.0))) {
+        if (margin >= maxMargin || cost > maxCost) {
+          return false;
+        }
+        margin = Math.min(maxMargin, Math.max(margin * step, margin + MIN_MARGIN));
+        measure();
+      }
+      return true;
+    }
+
+    private void measure() {
+      LongAdder costs = new LongAdder();
+      recalls =
+          samples.stream()
+              .map(sample -> sample.recall(point, sample.count(), () -> search(costs)))
+              .toList();
+      cost =
+          Math.max(
               1,
-              HeldBackQueries.wanted(store),
-              () -> {
-                int node = random.nextInt(first, nodes.count());
-                nodeOfSlot.put(nodes.slot(node), node);
-                return nodes.slot(node);
-              });
+              costs.doubleValue()
+                  / Math.max(1, samples.stream().mapToInt(HeldBackQueries::count).sum()));
     }
 
-    RecallEstimate recall(float reach) {
-      estimates.reset();
-      return queries.recall(0, queries.count(), () -> search(reach));
-    }
-
-    private HeldBackQueries.Search search(float reach) {
-      GraphSearch search = graph.newSearch();
+    private HeldBackQueries.Search search(LongAdder costs) {
+      GraphSearch search = new GraphSearch(graph);
+      Effort effort = new Effort(margin, margin, 1, 1, Double.NaN);
       return (query, filter, rows) -> {
-        int own = nodeOfSlot.getOrDefault(query.slot(), Nodes.NONE);
-        search.walk(query.ranking(), rows.limit(), graph.entries(), reach, own);
-        search.rankCandidates(query.ranking(), filter, rows);
-        estimates.add(search.estimated());
+        SearchGoal goal = SearchGoal.of(query.ranking(), filter, rows);
+        search.beginWalk(goal, graph.nodes().find(query.rowId()));
+        costs.add(-graph.unlinked() - search.estimated());
+        var _ = search.collect(goal, effort, 0, graph.nodes().count()) && search.rank(goal, slack);
+        costs.add(search.estimated() + (long) RANK_COST * search.ranked());
       };
     }
+  }
 
-    /** Of the latest measurement. */
-    int meanEstimates() {
-      return (int) (estimates.sum() / Math.max(1, queries.count()));
+  void write(StructureWriter out) throws IOException {
+    for (Effort effort : efforts) {
+      out.writeInt(effort == null ? 0 : 1);
+      if (effort != null) {
+        for (double value :
+            List.of(
+                effort.margin(),
+                effort.wideMargin(),
+                effort.cost(),
+                effort.wideCost(),
+                effort.recall())) {
+          out.writeDouble(value);
+        }
+      }
     }
+  }
+
+  static ReachCalibration read(StructureReader in) {
+    @Nullable Effort[] efforts = new Effort[ACCURACIES];
+    for (int i = 0; i < efforts.length; i++) {
+      if (in.readInt(0, 1) == 1) {
+        efforts[i] =
+            new Effort(
+                in.readDouble(),
+                in.readDouble(),
+                in.readDouble(),
+                in.readDouble(),
+                in.readDouble());
+      }
+    }
+    return new ReachCalibration(efforts);
   }
 }

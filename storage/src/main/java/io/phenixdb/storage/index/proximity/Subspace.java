@@ -1,10 +1,14 @@
 package io.phenixdb.storage.index.proximity;
 
+import io.phenixdb.storage.index.vector.StructureReader;
+import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.kernel.VectorKernels;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +44,9 @@ final class Subspace {
   private Subspace(List<float[]> axes, float tailShare) {
     this.axes = axes.toArray(float[][]::new);
     this.zeros = new int[axes.size()];
-    this.axisCodes = new Codes(axes.getFirst().length);
+    this.axisCodes = new Codes(axes.getFirst().length, axes.size());
     this.tailShare = tailShare;
-    axes.forEach(axis -> axisCodes.add(axis, 1, 0));
+    IntStream.range(0, axes.size()).forEach(axis -> axisCodes.encode(axis, axes.get(axis), 1, 0));
   }
 
   /** The most axes for images of a length: more would save too little. */
@@ -162,11 +166,26 @@ final class Subspace {
     KERNELS.dotMany(image, 0, axes, zeros, axes.length, image.length, coordinates);
   }
 
-  /** A batch of all axes, whose products with a query approximate its coordinates cheaply. */
-  Codes.Batch newProjection() {
-    Codes.Batch batch = axisCodes.new Batch(axes.length);
-    Arrays.setAll(batch.members, axis -> axis);
-    return batch;
+  /** Approximates the coordinates of an image, several times faster. */
+  void project(QuantizedVector image, int[] scratch, float[] coordinates) {
+    axisCodes.estimateProducts(image, scratch, coordinates);
+  }
+
+  static void write(@Nullable Subspace subspace, StructureWriter out) throws IOException {
+    out.writeInt(subspace == null ? 0 : subspace.length() / AXES_AT_ONCE);
+    if (subspace != null) {
+      for (float[] axis : subspace.axes) {
+        out.writeFloats(axis, axis.length);
+      }
+      out.writeDouble(subspace.tailShare);
+    }
+  }
+
+  /** Reads the subspace of images of a length, if there is one. */
+  static @Nullable Subspace read(StructureReader in, int length) {
+    int count = AXES_AT_ONCE * in.readInt(0, MAX_AXES / AXES_AT_ONCE);
+    List<float[]> axes = IntStream.range(0, count).mapToObj(_ -> in.readFloats(length)).toList();
+    return count == 0 ? null : new Subspace(axes, (float) in.readDouble());
   }
 
   /** The offset for {@link Codes} of a vector with these squared norms, inside and in all. */

@@ -1,9 +1,10 @@
 /**
- * The proximity graph that RPI adds to its tree for long vectors. A search walks the graph with
- * distances that it estimates from four-bit codes, and ranks only the best candidates exactly.
+ * The proximity graph of RPI and HNSW indexes. A search walks the graph with distances that it
+ * estimates from four-bit codes, and ranks only the best candidates exactly.
  *
  * <p>{@link io.phenixdb.storage.index.proximity.ProximityIndex} is the entry point. The graph is
- * derived from a {@code VectorStore} and is never saved. Uses {@code vector} and {@code kernel}.
+ * derived from a {@code VectorStore} and is saved with its index. Uses {@code vector} and {@code
+ * kernel}.
  *
  * <p>Sources: Subramanya et al., DiskANN (NeurIPS 2019), for the single-level graph and its
  * pruning; Gao et al., extended RaBitQ (SIGMOD 2025), for the estimator; Gou et al., SymphonyQG

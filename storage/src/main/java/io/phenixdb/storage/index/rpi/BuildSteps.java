@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -17,19 +18,26 @@ record BuildSteps(VectorStore store, IndexSpace space, TreeMethod method, int[] 
   /** The part: one in so many. */
   private static final int PART = 4;
 
+  private static final int RUNS = 1 << 13;
+
   /** The tree over the part, with leaves for all. */
   TreeEditor first() {
     int parts = parts();
     TreeShape shape = method.shape(slots.length);
-    int[] part = select(place -> place % parts == 0);
-    BulkBuild.Built built = BulkBuild.build(store, space, method, shape.forPart(parts), part);
+    int[] part = select(place -> isInPart(place, parts));
+    BulkBuild.Built built =
+        store.reading(
+            part,
+            0,
+            part.length,
+            () -> BulkBuild.build(store, space, method, shape.forPart(parts), part));
     return new TreeEditor(store, space, built.codec(), shape, built.root());
   }
 
   /** The slots that {@link #first} leaves out. */
   int[] others() {
     int parts = parts();
-    return select(place -> place % parts != 0);
+    return select(place -> !isInPart(place, parts));
   }
 
   /** The tree after all steps. */
@@ -40,6 +48,11 @@ record BuildSteps(VectorStore store, IndexSpace space, TreeMethod method, int[] 
       editor.insert(others, from, Math.min(others.length, from + AT_ONCE));
     }
     return others.length == 0 ? editor : editor.refined(editor.root());
+  }
+
+  /** The part consists of runs of rows, so that it shares few pages of the table with the rest. */
+  private boolean isInPart(int place, int parts) {
+    return place / Math.ceilDiv(slots.length, RUNS) % parts == 0;
   }
 
   private int parts() {

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.ParallelRanges;
+import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,6 +73,13 @@ final class BulkBuild {
   static Node refined(Node root, LeafEncoding encoding, TreeShape shape) {
     List<Leaf> leaves = new ArrayList<>();
     collect(root, leaves);
+    NodeGrouping grouping = new NodeGrouping(encoding.space().dimension(), shape.fanout());
+    long codeBytes = encoding.store().size() * encoding.codec().groups();
+    // New codes take the heap a second time, and need all vectors in the order of the leaves.
+    if (codeBytes > Runtime.getRuntime().maxMemory() / 8
+        || encoding.store().vectors().access() != TableVectors.Access.MEMORY) {
+      return grouping.over(leaves);
+    }
     Leaf[] refined = new Leaf[leaves.size()];
     ParallelRanges.run(
         refined.length,
@@ -81,7 +91,7 @@ final class BulkBuild {
             refined[i] = Leaf.empty(-1, mean).with(leaf.slots(), 0, leaf.count(), own);
           }
         });
-    return new NodeGrouping(encoding.space().dimension(), shape.fanout()).over(List.of(refined));
+    return grouping.over(List.of(refined));
   }
 
   private static void collect(Node node, List<Leaf> leaves) {

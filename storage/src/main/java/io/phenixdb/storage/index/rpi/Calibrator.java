@@ -2,6 +2,7 @@ package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
+import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.SplittableRandom;
 
@@ -100,13 +101,14 @@ final class Calibrator {
     int end = store.end();
     SplittableRandom random = new SplittableRandom(end);
     return new Samples(
-        HeldBackQueries.draw(store, distance, points, wanted, () -> random.nextInt(end)),
+        HeldBackQueries.draw(
+            store, distance, points, wanted, () -> store.rowId(random.nextInt(end))),
         HeldBackQueries.draw(
             store,
             distance,
             points,
             recentSlots.length == 0 ? 0 : wanted,
-            () -> recentSlots[random.nextInt(recentSlots.length)]));
+            () -> store.rowId(recentSlots[random.nextInt(recentSlots.length)])));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.Page;
 import io.phenixdb.storage.kernel.VectorKernels;
 
 /**
@@ -13,6 +14,11 @@ final class CodeQuery {
   private final VectorCodec codec;
   private final float[] transformed;
   private final byte[] table;
+  private final int pageBlocks;
+
+  /** A block of a mapped page, because the kernels read arrays. */
+  private final byte[] copy;
+
   private final float[] tableScratch;
   private final float[] scaleAndBase = new float[2];
   private final short[] sums = new short[BLOCK];
@@ -20,6 +26,8 @@ final class CodeQuery {
   CodeQuery(VectorCodec codec) {
     this.codec = codec;
     this.transformed = new float[codec.codedDimension()];
+    this.pageBlocks = CodePages.blocks(codec.groups());
+    this.copy = new byte[codec.groups() * BLOCK];
     this.table = new byte[codec.groups() * 64];
     this.tableScratch = new float[codec.groups() * 64];
   }
@@ -44,24 +52,42 @@ final class CodeQuery {
    * @param estimates receives 64 of them from index 0
    * @return a bit for each vector, set unless its estimate is at least the threshold
    */
-  long scan(
-      byte[] codes,
-      int block,
-      float[] slopes,
-      float[] offsets,
-      float lift,
-      float threshold,
-      float[] estimates) {
+  long scan(Leaf leaf, int block, float lift, float threshold, float[] estimates) {
+    Page page = leaf.codes()[block / pageBlocks];
+    int start = block % pageBlocks * copy.length;
+    byte[] codes = page.array();
+    if (codes == null) {
+      page.copy(start, copy, 0, copy.length);
+      codes = copy;
+      start = 0;
+    }
     return KERNELS.scanSigns(
         codes,
-        block * codec.groups() * BLOCK,
+        start,
         table,
         codec.groups(),
-        slopes,
-        offsets,
+        leaf.slopes(),
+        leaf.offsets(),
         block * BLOCK,
         scaleAndBase[0],
         scaleAndBase[1] + lift,
+        threshold,
+        sums,
+        estimates);
+  }
+
+  /** The same for the children of a node. */
+  long scan(ChildCodes children, float threshold, float[] estimates) {
+    return KERNELS.scanSigns(
+        children.codes(),
+        0,
+        table,
+        codec.groups(),
+        children.slopes(),
+        children.offsets(),
+        0,
+        scaleAndBase[0],
+        scaleAndBase[1],
         threshold,
         sums,
         estimates);

@@ -3,6 +3,7 @@ package io.phenixdb.storage.index.rpi;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.RowSubset;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,8 @@ final class FilteredTrees {
       entries.put(recurring, new Entry(searches + 1, null, 0));
       return state;
     }
-    Restriction restriction = new Restriction(recurring);
+    Restriction restriction =
+        new Restriction(filter instanceof RowSubset subset ? subset::contains : recurring);
     TreeState restricted = restriction.of(state);
     int bytes = (int) Math.min(Integer.MAX_VALUE - ENTRY_BYTES, restriction.bytes);
     entries.put(recurring, new Entry(searches, restricted, bytes));

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.VectorIndex;
-import io.phenixdb.storage.index.vector.VectorMemory;
 
 /**
  * IVF_PQ: inverted lists of product-quantized residuals, ranked exactly in the end. The lists are
@@ -18,7 +18,7 @@ public final class IvfPqIndex {
    * others and beyond 8,192 dimensions.
    */
   public static VectorIndex create(
-      int dimension, Distance distance, IvfPqOptions options, VectorMemory memory) {
-    return RpiIndex.create(dimension, distance, options.method(), memory);
+      int dimension, Distance distance, IvfPqOptions options, Accelerators accelerators) {
+    return RpiIndex.create(dimension, distance, options.method(), accelerators);
   }
 }

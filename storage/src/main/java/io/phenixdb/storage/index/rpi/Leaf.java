@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.Page;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
@@ -23,7 +24,7 @@ final class Leaf implements Node {
   private final int id;
   private final float[] centroid;
   private final int count;
-  private final byte[] codes;
+  private final Page[] codes;
   private final float[] slopes;
   private final float[] offsets;
   private final long[] rowIds;
@@ -34,7 +35,7 @@ final class Leaf implements Node {
       int id,
       float[] centroid,
       int count,
-      byte[] codes,
+      Page[] codes,
       float[] slopes,
       float[] offsets,
       long[] rowIds,
@@ -54,7 +55,7 @@ final class Leaf implements Node {
   /** A leaf of no vectors. */
   static Leaf empty(int id, float[] centroid) {
     return new Leaf(
-        id, centroid, 0, new byte[0], new float[0], new float[0], new long[0], new int[0], 0);
+        id, centroid, 0, CodePages.NONE, new float[0], new float[0], new long[0], new int[0], 0);
   }
 
   @Override
@@ -72,8 +73,8 @@ final class Leaf implements Node {
     return count;
   }
 
-  /** Codes, {@code groups * 64} bytes a block. */
-  byte[] codes() {
+  /** See {@link CodePages}. */
+  Page[] codes() {
     return codes;
   }
 
@@ -100,9 +101,19 @@ final class Leaf implements Node {
     return count == 0 ? 0 : (float) Math.sqrt(errorSum / count);
   }
 
-  /** Bytes of memory. */
+  /** Bytes on the heap. */
   long memoryBytes() {
-    return 96L + codes.length + slopes.length * 20L + centroid.length * 4L;
+    long bytes = 96L + slopes.length * 20L + centroid.length * 4L;
+    for (Page page : codes) {
+      bytes += 64 + (page.array() == null ? 64 : page.lengthBytes());
+    }
+    return bytes;
+  }
+
+  /** Bytes of a code; the leaf must not be empty. */
+  private int groups() {
+    return ((codes.length - 1) * codes[0].lengthBytes() + codes[codes.length - 1].lengthBytes())
+        / slopes.length;
   }
 
   /** Writes what {@link #read} needs; slots are not part of it. */
@@ -111,31 +122,34 @@ final class Leaf implements Node {
     out.writeFloats(centroid, centroid.length);
     out.writeInt(count);
     out.writeDouble(errorSum);
-    out.writeBytes(codes, codes.length);
+    Arrays.stream(codes).forEach(out::writePage);
     out.writeFloats(slopes, capacity);
     out.writeFloats(offsets, capacity);
     out.writeLongs(rowIds, count);
   }
 
   /** Reads a leaf without a number; rows that are gone are left out. */
-  static Leaf read(StructureReader in, VectorStore store, VectorCodec codec) {
+  static Leaf read(StructureReader in, SavedTree.Rows rows, VectorCodec codec) {
     float[] centroid = new float[codec.dimension()];
     in.readFloats(centroid, centroid.length);
     int count = in.readInt(0, MAX_READ);
     double errorSum = in.readDouble();
     int capacity = (count + BLOCK - 1) & -BLOCK;
-    byte[] codes = new byte[capacity * codec.groups()];
+    Page[] codes =
+        rows.isVersion1()
+            ? CodePages.readInline(in, capacity, codec.groups())
+            : CodePages.read(in, capacity, codec.groups());
     float[] slopes = new float[capacity];
     float[] offsets = new float[capacity];
     long[] rowIds = new long[capacity];
     int[] slots = new int[capacity];
-    in.readBytes(codes, codes.length);
+
     in.readFloats(slopes, capacity);
     in.readFloats(offsets, capacity);
     in.readLongs(rowIds, count);
     int missing = 0;
     for (int i = 0; i < count; i++) {
-      slots[i] = store.findOrLeave(rowIds[i]);
+      slots[i] = rows.slot(rowIds[i]);
       missing += slots[i] < 0 ? 1 : 0;
     }
     Leaf leaf = new Leaf(-1, centroid, count, codes, slopes, offsets, rowIds, slots, errorSum);
@@ -155,7 +169,11 @@ final class Leaf implements Node {
     int newCount = count + to - from;
     int capacity = (newCount + BLOCK - 1) & -BLOCK;
     int groups = encoding.codec().groups();
-    byte[] newCodes = Arrays.copyOf(codes, capacity * groups);
+    int keptPages = count / CodePages.codes(groups);
+    int kept = keptPages * CodePages.codes(groups);
+    byte[] tail = CodePages.join(codes, keptPages, (capacity - kept) * groups);
+    float[] tailSlopes = new float[capacity - kept];
+    float[] tailOffsets = new float[capacity - kept];
     float[] newSlopes = Arrays.copyOf(slopes, capacity);
     float[] newOffsets = Arrays.copyOf(offsets, capacity);
     Arrays.fill(newOffsets, count, capacity, Float.POSITIVE_INFINITY);
@@ -167,8 +185,11 @@ final class Leaf implements Node {
       int position = count + i - from;
       newSlots[position] = added[i];
       newRowIds[position] = encoding.store().rowId(added[i]);
-      errors += encoding.encode(added[i], position, newCodes, newSlopes, newOffsets);
+      errors += encoding.encode(added[i], position - kept, tail, tailSlopes, tailOffsets);
+      newSlopes[position] = tailSlopes[position - kept];
+      newOffsets[position] = tailOffsets[position - kept];
     }
+    Page[] newCodes = CodePages.split(codes, keptPages, tail, groups);
     return new Leaf(
         id, centroid, newCount, newCodes, newSlopes, newOffsets, newRowIds, newSlots, errors);
   }
@@ -197,7 +218,9 @@ final class Leaf implements Node {
       newRowIds[i] = rowIds[position];
       newSlots[i] = slots[position];
     }
-    byte[] newCodes = gather(codes, codes.length / slopes.length, positions, left);
+    int groups = groups();
+    byte[] all = CodePages.join(codes, 0, slopes.length * groups);
+    Page[] newCodes = CodePages.split(codes, 0, gather(all, groups, positions, left), groups);
     double errors = errorSum * left / count;
     return new Leaf(
         id, centroid, left, newCodes, newSlopes, newOffsets, newRowIds, newSlots, errors);
@@ -207,11 +230,7 @@ final class Leaf implements Node {
   static byte[] gather(byte[] codes, int groups, int[] positions, int count) {
     byte[] gathered = new byte[((count + BLOCK - 1) & -BLOCK) * groups];
     for (int i = 0; i < count; i++) {
-      int source = codeStart(positions[i], groups);
-      int target = codeStart(i, groups);
-      for (int group = 0; group < groups; group++) {
-        gathered[target + group * BLOCK] = codes[source + group * BLOCK];
-      }
+      CodePages.move(codes, positions[i], gathered, i, groups);
     }
     return gathered;
   }
@@ -224,17 +243,12 @@ final class Leaf implements Node {
     }
     int last = count - 1;
     int capacity = (last + BLOCK - 1) & -BLOCK;
-    int groups = codes.length / slopes.length;
-    byte[] newCodes = codes.clone();
+
     float[] newSlopes = slopes.clone();
     float[] newOffsets = offsets.clone();
     long[] newRowIds = rowIds.clone();
     int[] newSlots = slots.clone();
-    int source = codeStart(last, groups);
-    int target = codeStart(position, groups);
-    for (int group = 0; group < groups; group++) {
-      newCodes[target + group * BLOCK] = codes[source + group * BLOCK];
-    }
+
     newSlopes[position] = slopes[last];
     newOffsets[position] = offsets[last];
     newRowIds[position] = rowIds[last];
@@ -245,15 +259,11 @@ final class Leaf implements Node {
         id,
         centroid,
         last,
-        capacity == slopes.length ? newCodes : Arrays.copyOf(newCodes, capacity * groups),
+        CodePages.without(codes, groups(), position, last),
         Arrays.copyOf(newSlopes, capacity),
         Arrays.copyOf(newOffsets, capacity),
         Arrays.copyOf(newRowIds, capacity),
         Arrays.copyOf(newSlots, capacity),
         errors);
-  }
-
-  private static int codeStart(int position, int groups) {
-    return (position >> 6) * groups * BLOCK + VectorKernels.blockPosition(position & 63);
   }
 }

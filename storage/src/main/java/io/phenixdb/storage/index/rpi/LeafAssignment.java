@@ -1,8 +1,11 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.Accelerator;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.ParallelRanges;
 import io.phenixdb.storage.index.vector.RoutingWork;
 import io.phenixdb.storage.index.vector.VectorStore;
+import io.phenixdb.storage.transaction.Branch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +15,14 @@ import java.util.List;
  * it, else on the common pool, with the same result.
  */
 final class LeafAssignment implements RoutingWork {
+  /**
+   * From this dimension on, the processor routes by the codes of the centroids, which take a
+   * twentieth of their memory.
+   */
+  private static final int CODES_FROM_DIMENSION = 384;
+
+  private static final SearchEffort BY_CODES = new SearchEffort(1, 8, 0);
+
   private final VectorStore store;
   private final IndexSpace space;
   private final InnerNode root;
@@ -24,6 +35,30 @@ final class LeafAssignment implements RoutingWork {
     this.root = root;
     this.slots = slots;
     this.routing = new LeafRouting(space.dimension());
+  }
+
+  /** As below, for a tree whose nodes have codes. */
+  static int[] of(LeafEncoding encoding, Node root, int[] slots, int from, int to) {
+    VectorStore store = encoding.store();
+    IndexSpace space = encoding.space();
+    if (space.dimension() < CODES_FROM_DIMENSION) {
+      return of(store, space, root, slots, from, to);
+    }
+    int[] leaves = new int[to - from];
+    ParallelRanges.run(
+        leaves.length,
+        (start, end) -> {
+          LeafRouting routing = new LeafRouting(space.dimension());
+          CodeQuery query = new CodeQuery(encoding.codec().routing());
+          float[] image = new float[space.dimension()];
+          for (int i = start; i < end; i++) {
+            space.project(store, slots[from + i], image, 0);
+            query.prepare(image);
+            routing.collect(root, image, query, BY_CODES);
+            leaves[i] = routing.leaf(0).id();
+          }
+        });
+    return leaves;
   }
 
   /** The number of the leaf for each of the slots from {@code from} to before {@code to}. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.VectorStore;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.Arrays;

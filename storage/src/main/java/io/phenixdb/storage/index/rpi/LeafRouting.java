@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.KeySelection;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.Arrays;
 import java.util.Objects;
@@ -179,8 +180,7 @@ final class LeafRouting {
         ChildCodes codes = Objects.requireNonNull(node.codes());
         float base = centroidDistances[i - from];
         float bound = leafBound - base;
-        long near =
-            query.scan(codes.codes(), 0, codes.slopes(), codes.offsets(), 0, bound, distances);
+        long near = query.scan(codes, bound, distances);
         add(node, i, base, near);
       }
       if (leafCount > (long) THINNED_FROM * wanted) {

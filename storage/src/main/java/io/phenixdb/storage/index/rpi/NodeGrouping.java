@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.KeySelection;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +16,8 @@ import java.util.List;
  */
 final class NodeGrouping {
   private static final VectorKernels KERNELS = VectorKernels.best();
+
+  private static final int MAX_SAMPLE = 2048;
 
   private final int dimension;
   private final int groupSize;
@@ -48,16 +51,12 @@ final class NodeGrouping {
       return;
     }
     int count = to - from;
-    float[] rows = new float[Math.multiplyExact(count, dimension)];
-    for (int i = 0; i < count; i++) {
-      System.arraycopy(nodes[from + i].centroid(), 0, rows, i * dimension, dimension);
-    }
-    float[][] means = clustering.cluster(rows, count, 2, count);
+    float[][] means = twoMeans(nodes, from, count);
     float[] lanes = new float[VectorKernels.CENTROIDS];
     long[] keys = new long[count];
     int nearerToFirst = 0;
     for (int i = 0; i < count; i++) {
-      KERNELS.route(rows, i * dimension, means[0], dimension, lanes);
+      KERNELS.route(nodes[from + i].centroid(), 0, means[0], dimension, lanes);
       keys[i] = KeySelection.key(lanes[0] - lanes[1], i);
       nearerToFirst += lanes[0] < lanes[1] ? 1 : 0;
     }
@@ -72,5 +71,19 @@ final class NodeGrouping {
     int border = from + (int) ((long) count * firstGroups / groups);
     group(nodes, from, border, firstGroups, above);
     group(nodes, border, to, groups - firstGroups, above);
+  }
+
+  private float[][] twoMeans(Node[] nodes, int from, int count) {
+    int sampled = Math.min(count, MAX_SAMPLE);
+    float[] rows = new float[sampled * dimension];
+    for (int i = 0; i < sampled; i++) {
+      System.arraycopy(
+          nodes[from + (int) ((long) i * count / sampled)].centroid(),
+          0,
+          rows,
+          i * dimension,
+          dimension);
+    }
+    return clustering.cluster(rows, sampled, 2, count);
   }
 }

@@ -58,9 +58,9 @@ final class PendingRows {
     return rowIds[position];
   }
 
-  /** The slots, as many as {@link #count}. */
-  int[] slots() {
-    return slots;
+  /** The row ids, as many as {@link #count}. */
+  long[] rowIds() {
+    return rowIds;
   }
 
   int slot(int position) {

@@ -1,30 +1,35 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.proximity.ProximityIndex;
-import io.phenixdb.storage.index.vector.Accelerator;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.ExactVectorIndex;
 import io.phenixdb.storage.index.vector.FreshSlots;
+import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.IndexUpkeep;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.RowSubset;
+import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
-import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import io.phenixdb.storage.index.vector.VectorMatches;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The recursive polynomial index: a vector index that is updated row by row while searches run.
@@ -40,8 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>When it has doubled or is to be retrained, {@link #maintain} makes a {@link Successor}, for
  *       which nobody waits.
  *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
- *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a graph for unfiltered
- *       searches.
+ *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a proximity graph.
  * </ol>
  *
  * <p>{@link #save} writes a version of the tree, {@link #restore} puts rows where it had them.
@@ -54,20 +58,13 @@ public final class RpiIndex implements VectorIndex {
   /** Largest dimension that is partitioned; beyond, routing costs more than it saves. */
   static final int MAX_DIMENSION = 8192;
 
-  /** Vectors up to which every search is exact. */
-  private static final int EXACT_UP_TO = 1024;
+  private static final Logger LOGGER = LoggerFactory.getLogger(RpiIndex.class);
 
   private static final int MIN_FRESH_LIMIT = 1024;
   private static final int MAX_FRESH_LIMIT = 4096;
 
   /** Fresh vectors, in units of the limit, that a writer tolerates while the tree is busy. */
   private static final int BUSY_FACTOR = 8;
-
-  /** Rows that are put to a filter in the time in which it is asked about one candidate. */
-  private static final int ROWS_FOR_ONE_ASKED = 32;
-
-  /** Candidates about which a filter is asked though there are few rows. */
-  private static final int MOST_ASKED = 500;
 
   /** Inserted vectors that are remembered for calibration. */
   private static final int RECENT_SLOTS = 2048;
@@ -111,7 +108,11 @@ public final class RpiIndex implements VectorIndex {
   /** Insertions since the last build or opening, of which the last ones are in recentSlots. */
   private long remembered;
 
-  private volatile float largestSquaredNorm;
+  /** Whether a mapped page was damaged. Searches are exact until the index is rebuilt. */
+  private volatile boolean damaged;
+
+  /** Whether pages have left the heap since {@link #treeBytes} was counted. */
+  private final AtomicBoolean remapped = new AtomicBoolean();
 
   /** Bytes of the tree in use. */
   private volatile long treeBytes;
@@ -119,13 +120,13 @@ public final class RpiIndex implements VectorIndex {
   private volatile TreeState state;
   private volatile Calibration calibration = Calibration.assumed();
 
-  private RpiIndex(int dimension, Distance distance, TreeMethod method, VectorMemory memory) {
+  private RpiIndex(int dimension, Distance distance, TreeMethod method, Accelerators accelerators) {
     this.distance = distance;
     this.method = method;
-    this.store = new VectorStore(dimension, memory);
+    this.store = new VectorStore(dimension, accelerators);
     this.upkeep = new IndexUpkeep(store, this::removeNow);
     this.searching = new WideningSearch(store);
-    this.graph = new ProximityIndex(store, distance, method.graphBudget());
+    this.graph = new ProximityIndex(store, distance, method.graph());
     IndexSpace space = new IndexSpace(distance, dimension, 1);
     VectorCodec codec = new SignCodec(space.dimension(), new float[space.dimension()]);
     this.editor = new TreeEditor(store, space, codec, method.shape(0));
@@ -137,20 +138,25 @@ public final class RpiIndex implements VectorIndex {
    * others and beyond 8,192 dimensions.
    */
   public static VectorIndex create(
-      int dimension, Distance distance, RpiOptions options, VectorMemory memory) {
-    return create(dimension, distance, options.method(), memory);
+      int dimension, Distance distance, RpiOptions options, Accelerators accelerators) {
+    return create(dimension, distance, options.method(), accelerators);
   }
 
   static VectorIndex create(
-      int dimension, Distance distance, TreeMethod method, VectorMemory memory) {
-    return IndexSpace.serves(distance) && dimension <= MAX_DIMENSION
-        ? new RpiIndex(dimension, distance, method, memory)
-        : new ExactVectorIndex(dimension, distance, memory);
+      int dimension, Distance distance, TreeMethod method, Accelerators accelerators) {
+    return serves(dimension, distance)
+        ? new RpiIndex(dimension, distance, method, accelerators)
+        : new ExactVectorIndex(dimension, distance, accelerators);
+  }
+
+  /** Whether a tree can partition such vectors. */
+  public static boolean serves(int dimension, Distance distance) {
+    return IndexSpace.serves(distance) && dimension <= MAX_DIMENSION;
   }
 
   @Override
-  public int dimension() {
-    return store.dimension();
+  public VectorStore store() {
+    return store;
   }
 
   @Override
@@ -187,14 +193,12 @@ public final class RpiIndex implements VectorIndex {
     writeLock.lock();
     try {
       int[] slots = new int[count];
-      float largest = largestSquaredNorm;
       for (int i = 0; i < count; i++) {
         slots[i] = store.add(rowIds[i], values, i * store.dimension());
-        largest = Math.max(largest, store.squaredNorm(slots[i]));
       }
-      largestSquaredNorm = largest;
+
       state = state.with(state.fresh().with(slots));
-      graph.added(slots, rowIds);
+      graph.added(rowIds, values, count);
     } finally {
       writeLock.unlock();
     }
@@ -212,7 +216,8 @@ public final class RpiIndex implements VectorIndex {
     } finally {
       loading = false;
       int waiting = state.fresh().count();
-      backlog = waiting <= BuildSteps.AT_ONCE ? 0 : waiting; // Few are arranged now.
+      // A small tree is built now, but an opening does not wait for inserts into a restored one.
+      backlog = waiting <= (builtSize == 0 ? BuildSteps.AT_ONCE : MIN_FRESH_LIMIT) ? 0 : waiting;
       upkeep.unlock();
       makeRoom();
     }
@@ -233,6 +238,8 @@ public final class RpiIndex implements VectorIndex {
     }
     try {
       drainFresh();
+    } catch (DatabaseException e) {
+      LOGGER.debug("new vectors are left to the background: {}", e.getMessage());
     } finally {
       upkeep.unlock();
     }
@@ -270,7 +277,8 @@ public final class RpiIndex implements VectorIndex {
 
   /** Whether there is a vector that is too long for the tree's space. */
   private boolean isOutgrown() {
-    return distance == Distance.DOT && largestSquaredNorm > state.space().squaredNormBound();
+    return distance == Distance.DOT
+        && store.largestSquaredNorm() > state.space().squaredNormBound();
   }
 
   /**
@@ -314,7 +322,7 @@ public final class RpiIndex implements VectorIndex {
 
   /** The space for a new tree: all vectors fit, and longer ones too where such have come before. */
   private IndexSpace nextSpace() {
-    float largest = largestSquaredNorm;
+    float largest = store.largestSquaredNorm();
     float before = state.space().squaredNormBound();
     float bound = builtSize == 0 ? largest : largest > before ? largest * 1.5f : before;
     return new IndexSpace(distance, store.dimension(), bound);
@@ -336,7 +344,7 @@ public final class RpiIndex implements VectorIndex {
   }
 
   private void removeNow(long rowId, int slot) {
-    graph.removed();
+    graph.removed(rowId);
     boolean inTree = editor.holds(slot);
     if (inTree) {
       editor.remove(slot);
@@ -368,6 +376,7 @@ public final class RpiIndex implements VectorIndex {
     if (due != null) {
       // It searches a version of the tree, as others do: nobody waits for it.
       calibration = due.measure();
+      upkeep.measured(store.size());
     }
     graphPolicy().maintain(MAX_FRESH_LIMIT);
   }
@@ -383,6 +392,10 @@ public final class RpiIndex implements VectorIndex {
 
   /** Does a bounded part of what is due; returns what takes long and is done without the lock. */
   private @Nullable Runnable arrangeNext() {
+    if (remapped.getAndSet(false)) {
+      editor.recountBytes();
+      treeBytes = editor.memoryBytes();
+    }
     if (store.size() <= EXACT_UP_TO || successor != null) {
       return null;
     }
@@ -398,7 +411,10 @@ public final class RpiIndex implements VectorIndex {
       return refining();
     }
     boolean due =
-        insertedSinceBuild >= builtSize || isOutgrown() || (retrainingDue && isComplete());
+        insertedSinceBuild >= builtSize
+            || isOutgrown()
+            || damaged
+            || (retrainingDue && isComplete());
     return due ? rebuilding() : null;
   }
 
@@ -430,10 +446,15 @@ public final class RpiIndex implements VectorIndex {
   @Override
   public void retrain() {
     retrainingDue = true;
+    graph.remeasure();
   }
 
   private Runnable rebuilding() {
     retrainingDue = false;
+    boolean repairing = damaged;
+    if (repairing) {
+      graph.drop();
+    }
     int[] slots = editor.slots();
     long insertedBefore = insertedSinceBuild;
     return succeeding(
@@ -445,6 +466,10 @@ public final class RpiIndex implements VectorIndex {
           filling = false;
           searching.clear();
           upkeep.rebuilt(slots.length);
+          filtered.clear();
+          if (repairing) {
+            damaged = false;
+          }
         });
   }
 
@@ -493,75 +518,45 @@ public final class RpiIndex implements VectorIndex {
   }
 
   @Override
-  public void follow(TableVectors vectors) {
-    store.follow(vectors, writeLock);
-  }
-
-  @Override
-  public boolean restoresColdRows() {
-    return true;
-  }
-
-  @Override
-  public boolean holds(long rowId) {
-    return store.find(rowId) >= 0;
-  }
-
-  @Override
   public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
-    store.checkDimension(query);
-    Ranking ranking = new Ranking(distance, query);
-    if (needsAll(ranking, k, accuracyPercent)) {
-      return store.nearest(ranking, k, filter);
+    Ranking ranking = ranking(query);
+    VectorMatches found =
+        needsAll(ranking, k, accuracyPercent) || damaged
+            ? null
+            : search(SearchGoal.of(ranking, filter, new NearestRows(k)), accuracyPercent);
+    return found == null || damaged ? store.nearest(ranking, k, filter) : found;
+  }
+
+  private @Nullable VectorMatches search(SearchGoal goal, int accuracyPercent) {
+    VectorMatches found =
+        graph.nearest(goal, accuracyPercent, k -> graphPolicy().treeCodes(accuracyPercent, k));
+    if (found != null
+        || (goal.filter() instanceof RowSubset subset && subset.size() <= RowSubset.FEW)) {
+      return found;
     }
-    VectorMatches walked =
-        graph.nearest(ranking, k, accuracyPercent, filter, state.fresh().count());
-    if (walked != null) {
-      return walked;
-    }
-    TreeState searched = filtered.of(state, filter, store.size());
-    SearchGoal goal = SearchGoal.of(ranking, filter, new NearestRows(k));
-    VectorMatches found = searching.nearest(searched, calibration, goal, accuracyPercent);
-    return found == null ? store.nearest(ranking, k, filter) : found;
+    return searching.nearest(
+        filtered.of(state, goal.filter(), store.size()), calibration, goal, accuracyPercent);
   }
 
   @Override
   public @Nullable VectorMatches nearestAsking(
       float[] query, int k, int accuracyPercent, RowFilter filter, BatchFilter asked) {
-    store.checkDimension(query);
-    Ranking ranking = new Ranking(distance, query);
-    long mostAsked = MOST_ASKED + store.size() / ROWS_FOR_ONE_ASKED;
-    if (needsAll(ranking, k, accuracyPercent) || k / asked.share() > mostAsked) {
+    SearchGoal goal = SearchGoal.asking(ranking(query), filter, asked, k, store.size());
+    if (needsAll(goal.ranking(), k, accuracyPercent)
+        || k / asked.share() > goal.mostAsked()
+        || damaged) {
       return null;
     }
-    SearchGoal goal = new SearchGoal(ranking, filter, asked, mostAsked, new NearestRows(k));
-    return searching.nearest(state, calibration, goal, accuracyPercent);
-  }
-
-  /** Whether ranking every vector is what was asked for, or costs less than anything else. */
-  private boolean needsAll(Ranking ranking, int k, int accuracyPercent) {
-    long size = store.size();
-    boolean directionless =
-        ranking.squaredNorm() == 0 && (distance == Distance.COSINE || distance == Distance.ANGULAR);
-    return accuracyPercent >= 100 || size <= EXACT_UP_TO || k * 4L >= size || directionless;
-  }
-
-  @Override
-  public VectorMatches nearestAmong(
-      float[] query, int k, long[] rowIds, int count, RowFilter filter) {
-    store.checkDimension(query);
-    return store.nearestAmong(new Ranking(distance, query), k, rowIds, count, filter);
-  }
-
-  @Override
-  public VectorMatches within(float[] query, double radius, RowFilter filter) {
-    store.checkDimension(query);
-    return store.within(new Ranking(distance, query), radius, filter);
+    VectorMatches found =
+        graph.walks(accuracyPercent, k / asked.share())
+            ? graph.nearest(goal, accuracyPercent, _ -> 0)
+            : searching.nearest(state, calibration, goal, accuracyPercent);
+    return damaged ? null : found;
   }
 
   @Override
   public long structureChanges() {
-    return upkeep.allChanges();
+    return upkeep.allChanges() + graph.changes();
   }
 
   @Override
@@ -571,21 +566,39 @@ public final class RpiIndex implements VectorIndex {
     long built = builtSize;
     long inserted = insertedSinceBuild;
     upkeep.unlock();
+    if (damaged) {
+      throw new IOException("it is being rebuilt");
+    }
+    out.observePages(() -> remapped.set(true), () -> damaged = true);
     SavedTree.write(out, saved, calibration, built, inserted);
+    graph.save(out);
   }
 
   @Override
   public void restore(StructureReader in, Runnable rows) {
+    in.mapPages(() -> damaged = true);
     load(() -> {
       rows.run();
-      arrange(SavedTree.read(in, store, distance, method));
+      arrange(SavedTree.read(in, store, distance, method, null));
+      graph.restore(in);
     });
+  }
+
+  @Override
+  public void importTree(StructureReader in, RowFilter standing) {
+    load(() -> arrange(SavedTree.read(in, store, distance, method, standing)));
+  }
+
+  @Override
+  public void importGraph(StructureReader in) {
+    graph.importHnsw(in);
   }
 
   /** Takes over a tree; what is not in it is fresh. */
   private void arrange(SavedTree saved) {
     Node root = saved.root();
     if (root == null) {
+      state = state.with(FreshSlots.none().with(store.rowIds().mapToInt(store::find).toArray()));
       return;
     }
     if (Double.isNaN(saved.calibration().recall(99))) {
@@ -616,16 +629,6 @@ public final class RpiIndex implements VectorIndex {
   /** What knows the leaf of each vector; for checks. */
   TreeEditor editor() {
     return editor;
-  }
-
-  /** The vectors; for checks. */
-  VectorStore store() {
-    return store;
-  }
-
-  @Override
-  public Accelerator accelerator() {
-    return store.accelerator();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
@@ -27,6 +29,25 @@ record SavedTree(
     long builtSize,
     long insertedSinceBuild) {
   private static final int MAX_DEPTH = 64;
+
+  /**
+   * Finds the slots of the rows in a file.
+   *
+   * @param standing null if the store has all rows already; for version 1 of the format, those that
+   *     it is to take
+   */
+  record Rows(VectorStore store, @Nullable RowFilter standing, float squaredNormBound) {
+    boolean isVersion1() {
+      return standing != null;
+    }
+
+    /** The slot of a row, or -1 if the row is gone. */
+    int slot(long rowId) {
+      return standing != null && standing.accepts(rowId)
+          ? store.addStored(rowId, squaredNormBound)
+          : store.find(rowId);
+    }
+  }
 
   /** Writes a version of the tree. */
   static void write(
@@ -60,12 +81,16 @@ record SavedTree(
   }
 
   /**
-   * Reads a tree over the rows that a store holds; others are left out.
+   * Reads a tree without the rows that are gone; see {@link Rows}.
    *
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when it is damaged
    */
   static SavedTree read(
-      StructureReader in, VectorStore store, Distance distance, TreeMethod method) {
+      StructureReader in,
+      VectorStore store,
+      Distance distance,
+      TreeMethod method,
+      @Nullable RowFilter standing) {
     float[] bound = new float[1];
     in.readFloats(bound, 1);
     IndexSpace space = new IndexSpace(distance, store.dimension(), bound[0]);
@@ -73,23 +98,23 @@ record SavedTree(
     Calibration calibration = Calibration.read(in);
     long builtSize = in.readLong();
     long insertedSinceBuild = in.readLong();
-    Node root = readNode(in, store, codec, 0);
+    Node root = readNode(in, new Rows(store, standing, bound[0]), codec, 0);
     return new SavedTree(space, codec, calibration, root, builtSize, insertedSinceBuild);
   }
 
   private static @Nullable Node readNode(
-      StructureReader in, VectorStore store, VectorCodec codec, int depth) {
+      StructureReader in, Rows rows, VectorCodec codec, int depth) {
     if (depth > MAX_DEPTH) {
       throw in.damaged("a tree deeper than " + MAX_DEPTH);
     }
     int count = in.readInt(0, InnerNode.MAX_CHILDREN);
     if (count == 0) {
-      Leaf leaf = Leaf.read(in, store, codec);
+      Leaf leaf = Leaf.read(in, rows, codec);
       return leaf.count() == 0 ? null : leaf;
     }
     List<Node> children = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      Node child = readNode(in, store, codec, depth + 1);
+      Node child = readNode(in, rows, codec, depth + 1);
       if (child != null) {
         children.add(child);
       }

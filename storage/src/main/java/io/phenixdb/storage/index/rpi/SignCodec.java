@@ -141,14 +141,11 @@ final class SignCodec implements VectorCodec {
         float residual = vector[i] - centroid[i];
         float center = centroid[i] - mean[i];
         squaredNorm += residual * residual;
-        if (residual >= 0) {
-          bits |= 1 << (i - first);
-          signedResidual += residual;
-          signedCentroid += center;
-        } else {
-          signedResidual -= residual;
-          signedCentroid -= center;
-        }
+        // Without a branch, which would be mispredicted every other time.
+        int sign = Float.floatToRawIntBits(residual) & Integer.MIN_VALUE;
+        bits |= (~sign >>> 31) << (i - first);
+        signedResidual += Math.abs(residual);
+        signedCentroid += Float.intBitsToFloat(Float.floatToRawIntBits(center) ^ sign);
       }
       codes[at + group * VectorKernels.BLOCK] = (byte) ((bits & 15) << 2 | bits >> 4);
     }

@@ -1,12 +1,18 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.ParallelRanges;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The writer's side of the tree: inserts, splits, removals and merges by copying the path to the
@@ -16,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A leaf splits in two and is dissolved into its neighbours as {@link TreeShape} says.
  */
 final class TreeEditor {
+  private static final Logger LOGGER = LoggerFactory.getLogger(TreeEditor.class);
+
   private final VectorStore store;
   private final TreeShape shape;
   private final LeafEncoding encoding;
@@ -105,6 +113,11 @@ final class TreeEditor {
     return nodeBytes + 4L * tags.length;
   }
 
+  /** Corrects {@link #memoryBytes} after pages have left the heap. O(nodes). */
+  void recountBytes() {
+    nodeBytes = nodes.stream().filter(Objects::nonNull).mapToLong(TreeEditor::bytes).sum();
+  }
+
   /** Whether {@link #mergeUnderfull} has something to do. */
   boolean hasUnderfull() {
     return !underfull.isEmpty();
@@ -113,6 +126,17 @@ final class TreeEditor {
   /** Moves vectors, given by their slots, into the tree: many at a time on the common pool. */
   void insert(int[] slots, int from, int to) {
     reserveTags();
+    for (Leaf leaf : store.reading(slots, from, to, () -> grownLeaves(slots, from, to))) {
+      for (int i = ((Leaf) node(leaf.id())).count(); i < leaf.count(); i++) {
+        tags[leaf.slots()[i]] = leaf.id() + 1;
+      }
+      replace(leaf);
+      splitWhileOversized(leaf);
+    }
+  }
+
+  /** Changes nothing, so that the tree stays as it is if the table cannot be read. */
+  private Leaf[] grownLeaves(int[] slots, int from, int to) {
     long[] routed = route(slots, from, to);
     int[] starts = groups(routed);
     Leaf[] grown = new Leaf[starts.length - 1];
@@ -124,15 +148,12 @@ final class TreeEditor {
             grown[group] = grown(slots, from, routed, starts[group], starts[group + 1], own);
           }
         });
-    for (Leaf leaf : grown) {
-      replace(leaf);
-      splitWhileOversized(leaf);
-    }
+    return grown;
   }
 
   /** The leaf of each vector, and behind it the vector's place after {@code from}; in order. */
   private long[] route(int[] slots, int from, int to) {
-    int[] leaves = LeafAssignment.of(store, encoding.space(), root(), slots, from, to);
+    int[] leaves = LeafAssignment.of(encoding, root(), slots, from, to);
     long[] routed = new long[leaves.length];
     Arrays.setAll(routed, i -> (long) leaves[i] << 32 | i);
     Arrays.parallelSort(routed);
@@ -158,7 +179,6 @@ final class TreeEditor {
     int[] added = new int[end - start];
     for (int i = 0; i < added.length; i++) {
       added[i] = slots[from + (int) routed[start + i]];
-      tags[added[i]] = leafId + 1;
     }
     Leaf leaf = (Leaf) node(leafId);
     Leaf base = leaf.count() > 0 ? leaf : Leaf.empty(leafId, own.mean(added, 0, added.length));
@@ -181,25 +201,29 @@ final class TreeEditor {
     while (!underfull.isEmpty()) {
       int leafId = underfull.pollFirst();
       if (nodes.get(leafId) instanceof Leaf leaf && leaf.count() < shape.minLeaf()) {
-        dissolve(leaf);
+        var _ = store.reading(leaf.slots(), 0, leaf.count(), () -> dissolve(leaf));
       }
     }
   }
 
-  private void dissolve(Leaf leaf) {
+  /** Returns false if the leaf has no siblings. */
+  private boolean dissolve(Leaf leaf) {
     int parentId = parents[leaf.id()];
     if (parentId < 0) {
-      return;
+      return false;
     }
     InnerNode parent = (InnerNode) node(parentId);
     if (parent.children().length == 1) {
-      return;
+      return false;
     }
+    // An unreadable vector must fail before its leaf is gone.
+    var _ = encoding.mean(leaf.slots(), 0, leaf.count());
     replaceInner(parentId, parent.childrenWithout(leaf.id()));
     drop(leaf);
     if (leaf.count() > 0) {
       insert(leaf.slots(), 0, leaf.count());
     }
+    return true;
   }
 
   private void splitOversized() {
@@ -215,7 +239,12 @@ final class TreeEditor {
     while (!pending.isEmpty()) {
       Leaf candidate = pending.removeLast();
       if (candidate.count() > shape.maxLeaf()) {
-        pending.addAll(split(candidate));
+        try {
+          pending.addAll(
+              store.reading(candidate.slots(), 0, candidate.count(), () -> split(candidate)));
+        } catch (DatabaseException e) {
+          LOGGER.debug("a leaf is split by its next insert: {}", e.getMessage());
+        }
       }
     }
   }

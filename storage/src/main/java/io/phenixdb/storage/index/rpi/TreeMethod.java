@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.proximity.GraphBudget;
+import io.phenixdb.storage.index.proximity.GraphOptions;
 import io.phenixdb.storage.index.vector.StructureReader;
 import java.util.function.Supplier;
 
@@ -17,9 +18,9 @@ interface TreeMethod {
    */
   VectorCodec train(int dimension, float[] mean, Supplier<float[]> residuals);
 
-  /** The memory for a proximity graph beside the tree; none by default. */
-  default GraphBudget graphBudget() {
-    return new GraphBudget(0);
+  /** The proximity graph beside the tree; none by default. */
+  default GraphOptions graph() {
+    return GraphOptions.defaults(new GraphBudget(0));
   }
 
   /** Reads a codec that {@link VectorCodec#write} has written. */

@@ -2,10 +2,13 @@ package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.FreshSlots;
+import io.phenixdb.storage.index.vector.IndexSpace;
+import io.phenixdb.storage.index.vector.KeySelection;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
-import io.phenixdb.storage.index.vector.SlotRanker;
+import io.phenixdb.storage.index.vector.RowRanker;
+import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorStore;
 import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.Arrays;
@@ -39,9 +42,6 @@ final class TreeSearch {
 
   /** Rows about which a batch filter is asked, for each row that is wanted and accepted. */
   private static final int ASKED_FOR_EACH = 3;
-
-  /** Vectors that are ranked together: more would wait for a bound that excludes them. */
-  private static final int RANKED_TOGETHER = 8;
 
   /** Rows about which a batch filter is asked together. */
   private static final int ASKED_TOGETHER = 256;
@@ -85,7 +85,8 @@ final class TreeSearch {
   private int seedLeaves;
 
   private final PendingRows pending = new PendingRows();
-  private final SlotRanker ranker;
+  private final RowRanker ranker;
+  private int rankedTogether;
 
   /** Leaves up to the last one that had a row among the nearest so far. */
   private int useful;
@@ -99,7 +100,7 @@ final class TreeSearch {
     this.store = store;
     this.space = space;
     this.routing = new LeafRouting(space.dimension());
-    this.ranker = new SlotRanker(store);
+    this.ranker = new RowRanker(store);
     this.image = new float[space.dimension()];
     this.query = new CodeQuery(codec);
     this.routingQuery = codec.routing() == codec ? query : new CodeQuery(codec.routing());
@@ -127,6 +128,7 @@ final class TreeSearch {
 
   /** Prepares for a query. */
   void start(Ranking ranking) {
+    rankedTogether = ranker.batchSize();
     scanned = 0;
     ranked = 0;
     accepted = 0;
@@ -170,7 +172,7 @@ final class TreeSearch {
       int slot = fresh.slots()[i];
       if (goal.asked() == null) {
         store.offer(slot, goal.ranking(), goal.filter(), goal.nearest());
-      } else if (!(store.rank(goal.ranking(), slot) > goal.nearest().bound())) {
+      } else if (!(store.rank(goal.ranking(), store.rowId(slot)) > goal.nearest().bound())) {
         long rowId = store.rowId(slot);
         if (rowId != VectorStore.EMPTY && goal.filter().accepts(rowId)) {
           pending.add(rowId, slot, 0);
@@ -228,7 +230,7 @@ final class TreeSearch {
     }
     float base = routing.squaredDistance(place);
     for (int start = 0, block = 0; start < leaf.count(); start += BLOCK, block++) {
-      query.scan(leaf.codes(), block, leaf.slopes(), leaf.offsets(), 0, Float.NaN, estimates);
+      query.scan(leaf, block, 0, Float.NaN, estimates);
       int count = Math.min(BLOCK, leaf.count() - start);
       for (int i = 0; i < count; i++) {
         if (accepts(leaf, start + i, filter)) {
@@ -298,9 +300,7 @@ final class TreeSearch {
     scanned += count;
     // First all codes, without a branch that depends on them: so reads of several blocks overlap.
     for (int block = 0; block < blocks; block++) {
-      near[block] =
-          query.scan(
-              leaf.codes(), block, leaf.slopes(), leaf.offsets(), lift, threshold, estimates);
+      near[block] = query.scan(leaf, block, lift, threshold, estimates);
     }
     for (int block = 0; block < blocks; block++) {
       long candidates = place < seedLeaves ? near[block] & ~seeded[place][block] : near[block];
@@ -312,7 +312,7 @@ final class TreeSearch {
         offer(leaf, position, place, goal);
       }
     }
-    if (pending.count() >= (goal.asked() == null ? RANKED_TOGETHER : ASKED_TOGETHER)) {
+    if (pending.count() >= (goal.asked() == null ? rankedTogether : ASKED_TOGETHER)) {
       settle(goal);
     }
   }
@@ -366,7 +366,7 @@ final class TreeSearch {
       rejected += count - kept;
       count = kept;
     }
-    double[] ranks = ranker.rank(goal.ranking(), pending.slots(), count);
+    double[] ranks = ranker.rank(goal.ranking(), pending.rowIds(), count);
     for (int i = 0; i < count; i++) {
       rank(pending.rowId(i), pending.slot(i), pending.place(i), ranks[i], goal);
     }

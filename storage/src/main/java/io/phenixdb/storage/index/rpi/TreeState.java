@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.FreshSlots;
+import io.phenixdb.storage.index.vector.IndexSpace;
 
 /**
  * What one search sees: a version of the tree and the fresh vectors that are not in it yet.

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.rpi;
 
+import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -58,11 +59,14 @@ final class WideningSearch {
     search.start(goal.ranking());
     while (true) {
       TreeSearch.Outcome outcome = search.search(state, goal, effort, need);
+      if (outcome == TreeSearch.Outcome.TOO_MANY_ASKED) {
+        return null;
+      }
       boolean all = effort.leaves() >= leafCount;
       if (goal.nearest().complete() && (outcome == TreeSearch.Outcome.ENOUGH || all)) {
         return goal.nearest().drain(goal.ranking(), search.scanned(), search.ranked());
       }
-      if (all || outcome == TreeSearch.Outcome.TOO_MANY_ASKED) {
+      if (all) {
         return null;
       }
       effort = wider(effort, leafCount);

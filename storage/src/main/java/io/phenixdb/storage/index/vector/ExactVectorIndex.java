@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.vector;
 
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -9,19 +10,25 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Searches run concurrently with each other and with one writer; writers exclude each other.
  */
 public final class ExactVectorIndex implements VectorIndex {
+  /**
+   * From so many rows on, a file that lists them is worth saving: an opening then reads no vectors.
+   */
+  private static final int MIN_SAVED_ROWS = 1 << 16;
+
+  private final LongAdder added = new LongAdder();
   private final Distance distance;
   private final VectorStore store;
   private final ReentrantLock writeLock = new ReentrantLock();
 
   /** An empty index. */
-  public ExactVectorIndex(int dimension, Distance distance, VectorMemory memory) {
+  public ExactVectorIndex(int dimension, Distance distance, Accelerators accelerators) {
     this.distance = distance;
-    this.store = new VectorStore(dimension, memory);
+    this.store = new VectorStore(dimension, accelerators);
   }
 
   @Override
-  public int dimension() {
-    return store.dimension();
+  public VectorStore store() {
+    return store;
   }
 
   @Override
@@ -46,6 +53,7 @@ public final class ExactVectorIndex implements VectorIndex {
 
   @Override
   public void add(long[] rowIds, float[] values, int count) {
+    added.add(count);
     writeLock.lock();
     try {
       for (int i = 0; i < count; i++) {
@@ -75,34 +83,13 @@ public final class ExactVectorIndex implements VectorIndex {
   }
 
   @Override
-  public void follow(TableVectors vectors) {
-    store.follow(vectors, writeLock);
-  }
-
-  @Override
-  public boolean holds(long rowId) {
-    return store.find(rowId) >= 0;
-  }
-
-  @Override
   public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
-    return store.nearest(new Ranking(distance, query), k, filter);
-  }
-
-  @Override
-  public VectorMatches nearestAmong(
-      float[] query, int k, long[] rowIds, int count, RowFilter filter) {
-    return store.nearestAmong(new Ranking(distance, query), k, rowIds, count, filter);
-  }
-
-  @Override
-  public VectorMatches within(float[] query, double radius, RowFilter filter) {
-    return store.within(new Ranking(distance, query), radius, filter);
+    return store.nearest(ranking(query), k, filter);
   }
 
   @Override
   public long structureChanges() {
-    return 0;
+    return size() < MIN_SAVED_ROWS ? 0 : added.sum();
   }
 
   @Override
@@ -113,11 +100,6 @@ public final class ExactVectorIndex implements VectorIndex {
   @Override
   public void restore(StructureReader in, Runnable rows) {
     rows.run();
-  }
-
-  @Override
-  public Accelerator accelerator() {
-    return store.accelerator();
   }
 
   @Override

@@ -1,7 +1,10 @@
 package io.phenixdb.storage.index.vector;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.function.IntSupplier;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,15 +26,15 @@ public final class HeldBackQueries {
   public static final int POINT_FACTOR = 10;
 
   /** Fewest and most queries of a sample; between them as many as their answers may cost. */
-  private static final int MIN_QUERIES = 64;
+  private static final int MIN_QUERIES = 128;
 
   private static final int MAX_QUERIES = 256;
 
   /** Component differences that the exact answers of a sample may cost. */
   private static final double EXACT_WORK = 3.2e10;
 
-  /** Queries that are answered in one pass over the vectors. */
-  private static final int PASS = 16;
+  /** Vectors that are read together, and then compared with each query. */
+  private static final int TILE = 8;
 
   private final Query[] queries;
 
@@ -42,11 +45,10 @@ public final class HeldBackQueries {
   /**
    * One query.
    *
-   * @param slot where its vector is stored
    * @param rowId the row whose vector it is, which its answers do not contain
    * @param bounds the exact distance of its tenth neighbour by point; infinite when there is none
    */
-  public record Query(Ranking ranking, int slot, long rowId, double[] bounds) {}
+  public record Query(Ranking ranking, long rowId, double[] bounds) {}
 
   /** A search that is measured, used by one thread at a time. */
   public interface Search {
@@ -61,29 +63,29 @@ public final class HeldBackQueries {
   }
 
   /**
-   * Draws queries and finds their exact answers. O(queries * vectors * dimension).
+   * Draws queries and finds their exact answers in one pass over the table. O(queries * vectors *
+   * dimension).
    *
-   * @param slots gives slots at random; what holds no vector or a zero vector is passed over
+   * @param rowIds gives rows at random; those that are gone or have a zero vector are skipped
    * @param wanted queries to draw; fewer come when the source gives too few
    */
   public static HeldBackQueries draw(
-      VectorStore store, Distance distance, int points, int wanted, IntSupplier slots) {
-    int[] drawn = new int[wanted];
-    int count = 0;
-    for (int attempt = 0; attempt < wanted * 20 && count < wanted; attempt++) {
-      int slot = slots.getAsInt();
-      if (store.rowId(slot) != VectorStore.EMPTY && store.squaredNorm(slot) > 0) {
-        drawn[count++] = slot;
+      VectorStore store, Distance distance, int points, int wanted, LongSupplier rowIds) {
+    List<Answer> answers = new ArrayList<>();
+    float[] vector = new float[store.dimension()];
+    for (int attempt = 0; attempt < wanted * 20 && answers.size() < wanted; attempt++) {
+      long rowId = rowIds.getAsLong();
+      if (store.vectors().read(rowId, vector, 0)
+          && Distances.squaredNorm(vector, 0, vector.length) > 0) {
+        answers.add(new Answer(new Ranking(distance, vector), rowId, points));
       }
     }
-    int found = count;
-    return new HeldBackQueries(
-        IntStream.range(0, Math.ceilDiv(found, PASS))
-            .parallel()
-            .mapToObj(
-                pass -> Arrays.copyOfRange(drawn, pass * PASS, Math.min(found, (pass + 1) * PASS)))
-            .flatMap(some -> answer(store, distance, points, some))
-            .toArray(Query[]::new));
+    if (!answers.isEmpty()) {
+      long[] all = store.rowIds().toArray();
+      ParallelRanges.run(
+          all.length, (start, end) -> answer(store, Arrays.copyOfRange(all, start, end), answers));
+    }
+    return new HeldBackQueries(answers.stream().map(Answer::finish).toArray(Query[]::new));
   }
 
   /** Queries. */
@@ -91,72 +93,80 @@ public final class HeldBackQueries {
     return queries.length;
   }
 
-  /** Finds the exact answers of some queries, each vector being read once for all of them. */
-  private static Stream<Query> answer(
-      VectorStore store, Distance distance, int points, int[] querySlots) {
-    Answer[] answers = new Answer[querySlots.length];
-    for (int i = 0; i < answers.length; i++) {
-      answers[i] = new Answer(store, distance, points, querySlots[i]);
-    }
-    int end = store.end();
-    for (int slot = 0; slot < end; slot++) {
-      long rowId = store.rowId(slot);
-      if (rowId != VectorStore.EMPTY) {
-        for (Answer answer : answers) {
-          answer.offer(store, slot, rowId);
+  private static void answer(VectorStore store, long[] rowIds, List<Answer> answers) {
+    int dimension = store.dimension();
+    float[] copies = new float[TILE * dimension];
+    float[][] rows = Collections.nCopies(TILE, copies).toArray(float[][]::new);
+    int[] offsets = IntStream.range(0, TILE).map(i -> i * dimension).toArray();
+    float[] norms = new float[TILE];
+    float[] sums = new float[TILE];
+    double[] ranks = new double[TILE];
+    int[] lastPoints = new int[TILE];
+    Answer first = answers.getFirst();
+    for (int from = 0; from < rowIds.length; from += TILE) {
+      int count = Math.min(TILE, rowIds.length - from);
+      long found = store.vectors().read(rowIds, from, count, dimension, copies);
+      for (int i = 0; i < count; i++) {
+        norms[i] = first.ranking.normOf(copies, offsets[i]);
+        lastPoints[i] = lastPoint(rowIds[from + i], first.nearest.length);
+      }
+      for (Answer answer : answers) {
+        answer.ranking.rank(rows, offsets, norms, count, sums, ranks, 0);
+        for (int i = 0; i < count; i++) {
+          if (ranks[i] <= answer.bounds[lastPoints[i]] && (found >> i & 1) != 0) {
+            answer.offer(ranks[i], rowIds[from + i], lastPoints[i]);
+          }
         }
       }
     }
-    return Arrays.stream(answers).map(Answer::finish);
   }
 
-  /** The exact answer of one query while it is being found. */
+  /** The exact answer of one query while it is being found. Thread-safe. */
   private static final class Answer {
     private final Ranking ranking;
-    private final int querySlot;
     private final long queryRow;
     private final NearestRows[] nearest;
-    private final RowFilter[] filters;
 
-    Answer(VectorStore store, Distance distance, int points, int querySlot) {
-      this.ranking = store.ranking(distance, querySlot);
-      this.querySlot = querySlot;
-      this.queryRow = store.rowId(querySlot);
-      this.nearest = new NearestRows[points];
-      this.filters = new RowFilter[points];
-      for (int point = 0; point < points; point++) {
-        nearest[point] = new NearestRows(K);
-        filters[point] = filter(point, queryRow);
-      }
+    /** By point, the rank that a row must not exceed. */
+    private volatile double[] bounds;
+
+    Answer(Ranking ranking, long queryRow, int points) {
+      this.ranking = ranking;
+      this.queryRow = queryRow;
+      this.nearest =
+          Stream.generate(() -> new NearestRows(K)).limit(points).toArray(NearestRows[]::new);
+      this.bounds = Arrays.stream(nearest).mapToDouble(NearestRows::bound).toArray();
     }
 
-    void offer(VectorStore store, int slot, long rowId) {
-      double rank = store.rank(ranking, slot);
-      for (int point = 0; point < nearest.length; point++) {
-        if (rank <= nearest[point].bound() && filters[point].accepts(rowId)) {
-          nearest[point].offer(rank, rowId);
-        }
+    synchronized void offer(double rank, long rowId, int lastPoint) {
+      double[] tighter = bounds.clone();
+      for (int point = 0; point <= lastPoint && rowId != queryRow; point++) {
+        nearest[point].offer(rank, rowId);
+        tighter[point] = nearest[point].bound();
       }
+      bounds = tighter;
     }
 
     Query finish() {
-      double[] bounds = new double[nearest.length];
-      for (int point = 0; point < bounds.length; point++) {
-        VectorMatches exact = nearest[point].drain(ranking, 0, 0);
-        bounds[point] =
-            exact.count() < K ? Double.POSITIVE_INFINITY : exact.distances()[exact.count() - 1];
-      }
-      return new Query(ranking, querySlot, queryRow, bounds);
+      return new Query(ranking, queryRow, Arrays.stream(bounds).map(ranking::distance).toArray());
     }
+  }
+
+  /** The last of so many points whose filter accepts a row. */
+  private static int lastPoint(long rowId, int points) {
+    long hash = (rowId * 0x9E3779B97F4A7C15L) >>> 24;
+    int point = 0;
+    for (long accepted = (1L << 40) / POINT_FACTOR;
+        point + 1 < points && hash < accepted;
+        accepted /= POINT_FACTOR) {
+      point++;
+    }
+    return point;
   }
 
   /** Accepts a fraction of the rows that does not depend on their vectors, the query never. */
   private static RowFilter filter(int point, long query) {
-    if (point == 0) {
-      return row -> row != query;
-    }
-    long accepted = (1L << 40) / (long) Math.pow(POINT_FACTOR, point);
-    return row -> row != query && ((row * 0x9E3779B97F4A7C15L) >>> 24) < accepted;
+    return row -> row != query && lastPoint(row, point + 1) == point;
   }
 
   /**

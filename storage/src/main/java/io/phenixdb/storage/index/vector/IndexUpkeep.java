@@ -127,8 +127,12 @@ public final class IndexUpkeep {
     if (due) {
       changes = 0;
       measurementDue = false;
-      allChanges.addAndGet(rows);
     }
     return due;
+  }
+
+  /** After a measurement, which a saved structure lacks until now. */
+  public void measured(long rows) {
+    allChanges.addAndGet(rows);
   }
 }

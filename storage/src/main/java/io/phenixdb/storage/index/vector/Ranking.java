@@ -67,15 +67,24 @@ public final class Ranking {
     };
   }
 
-  /** Whether ranks depend on the norms of stored vectors. */
-  boolean usesNorms() {
+  private boolean usesNorms() {
     return distance == Distance.COSINE || distance == Distance.ANGULAR;
+  }
+
+  /** The squared norm of a stored vector if its rank depends on that, otherwise 0. */
+  float normOf(float[] rows, int offset) {
+    return usesNorms() ? Distances.squaredNorm(rows, offset, query.length) : 0;
+  }
+
+  /** Whether all ranks are NaN, because the distance is an angle and the query is zero. */
+  public boolean isDirectionless() {
+    return queryNorm == 0 && usesNorms();
   }
 
   /**
    * {@link #rank} of several vectors, which are read at the same time.
    *
-   * @param squaredNorms of the vectors, if {@link #usesNorms}
+   * @param squaredNorms see {@link #normOf}
    * @param sums receives what the ranks are made of
    * @param ranks receives {@code count} of them from {@code first} on
    */

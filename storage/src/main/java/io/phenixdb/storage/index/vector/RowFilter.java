@@ -27,4 +27,12 @@ public interface RowFilter {
   default @Nullable RowFilter recurring() {
     return null;
   }
+
+  /**
+   * Identifies a series of searches for more and more rows with the same query, accuracy and
+   * filters, or is null. An index may resume the previous search of the series.
+   */
+  default @Nullable Object series() {
+    return null;
+  }
 }

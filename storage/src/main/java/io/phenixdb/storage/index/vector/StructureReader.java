@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what a {@link StructureWriter} has written, in the same order. Every frame is compared with
@@ -15,6 +16,16 @@ public final class StructureReader {
   private final Source source;
   private final String location;
   private final long sizeBytes;
+  private @Nullable Source mapped;
+  private Page.@Nullable MappedFile mappedFile;
+
+  /** The end of the pages that were read; 0 before the first. */
+  private long pagesEnd;
+
+  /** The bytes from {@link #windowStart} on, so that small pages do not cost a read each. */
+  private ByteBuffer window = ByteBuffer.allocate(0);
+
+  private long windowStart;
   private long offset;
   private ByteBuffer frame = ByteBuffer.allocate(0);
 
@@ -40,7 +51,7 @@ public final class StructureReader {
     this.sizeBytes = sizeBytes;
   }
 
-  /** Bytes of the file: about what its content takes in memory. */
+  /** Bytes of the file: at most about what its content takes in memory. */
   public long sizeBytes() {
     return sizeBytes;
   }
@@ -140,5 +151,72 @@ public final class StructureReader {
       frame.position(frame.position() + part * Float.BYTES);
       at += part;
     }
+  }
+
+  /** Offers a mapping of the file, in which pages can stay. */
+  public void offerMapping(Source content) {
+    mapped = content;
+  }
+
+  /**
+   * Leaves the following pages in the mapped file, if there is one, and sets what runs when one
+   * turns out to be damaged.
+   */
+  public void mapPages(Runnable onDamage) {
+    mappedFile = mapped == null ? null : new Page.MappedFile(mapped, location, onDamage);
+  }
+
+  /**
+   * The next page.
+   *
+   * @param onHeap where it is copied to unless it is mapped
+   */
+  public Page readPage(int lengthBytes, boolean onHeap) {
+    long start = Page.start(pagesEnd == 0 ? pagesStart() : pagesEnd, lengthBytes);
+    int storedBytes = lengthBytes + Integer.BYTES;
+    pagesEnd = start + storedBytes;
+    if (pagesEnd > sizeBytes) {
+      throw damaged("a page ends after the file");
+    }
+    if (mappedFile != null) {
+      return new Page(mappedFile, start, lengthBytes);
+    }
+    if (pagesEnd > windowStart + window.limit()) {
+      windowStart = start;
+      window =
+          source
+              .read(
+                  start,
+                  (int)
+                      Math.min(
+                          sizeBytes - start, Math.max(storedBytes, StructureWriter.FRAME_BYTES)))
+              .slice();
+    }
+    ByteBuffer stored = window.slice((int) (start - windowStart), storedBytes);
+    if (!Page.isIntact(stored)) {
+      throw damaged("the page at offset " + start + " has another checksum");
+    }
+    ByteBuffer copy = onHeap ? ByteBuffer.allocate(lengthBytes) : Page.allocate(lengthBytes);
+    copy.put(0, stored, 0, lengthBytes);
+    return onHeap ? new Page(copy.array()) : new Page(copy);
+  }
+
+  private long pagesStart() {
+    ByteBuffer trailer =
+        source
+            .read(sizeBytes - StructureWriter.TRAILER_BYTES, StructureWriter.TRAILER_BYTES)
+            .order(ByteOrder.LITTLE_ENDIAN);
+    long start = trailer.getLong();
+    if (start < offset || start > sizeBytes || trailer.getLong() != ~start) {
+      throw damaged("its trailer does not locate the pages");
+    }
+    return start;
+  }
+
+  /** The next floats, in a new array. */
+  public float[] readFloats(int count) {
+    float[] values = new float[count];
+    readFloats(values, count);
+    return values;
   }
 }

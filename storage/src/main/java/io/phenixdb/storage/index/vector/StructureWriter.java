@@ -3,6 +3,9 @@ package io.phenixdb.storage.index.vector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -10,7 +13,8 @@ import java.util.zip.CRC32C;
  * length of the payload, u32 CRC32C of the payload, the payload. A number lies in one frame as a
  * whole. {@link StructureReader} reads them back in the same order.
  *
- * <p>Confined to one thread. The last frame is written by {@link #finish}.
+ * <p>Confined to one thread. The last frame and the {@link Page}s, which follow the frames, are
+ * written by {@link #finish}.
  */
 public final class StructureWriter {
   /** Most bytes of a payload. */
@@ -18,6 +22,13 @@ public final class StructureWriter {
 
   static final int HEADER_BYTES = 8;
 
+  /** After the pages: where they start, and the complement of that. */
+  static final int TRAILER_BYTES = 2 * Long.BYTES;
+
+  private final List<Page> pages = new ArrayList<>();
+  private Runnable onDamage = () -> {};
+  private Runnable onMapped = () -> {};
+  private long framesBytes;
   private final Sink sink;
   private final ByteBuffer frame =
       ByteBuffer.allocate(HEADER_BYTES + FRAME_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -37,7 +48,7 @@ public final class StructureWriter {
 
   private ByteBuffer room(int bytes) throws IOException {
     if (frame.remaining() < bytes) {
-      finish();
+      endFrame();
     }
     return frame;
   }
@@ -96,8 +107,55 @@ public final class StructureWriter {
     }
   }
 
-  /** Ends the frame that was begun, if any. */
+  /** Adds a page, whose length the reader must know. */
+  public void writePage(Page page) {
+    pages.add(page);
+  }
+
+  /** Sets what runs after {@link #mapPages}, and when a mapped page turns out to be damaged. */
+  public void observePages(Runnable mapped, Runnable damaged) {
+    onMapped = mapped;
+    onDamage = damaged;
+  }
+
+  /** Whether {@link #mapPages} has anything to do. */
+  public boolean hasPages() {
+    return !pages.isEmpty();
+  }
+
+  /** Lets the pages be read from the finished file. */
+  public void mapPages(StructureReader.Source mapped, String location) {
+    Page.MappedFile file = new Page.MappedFile(mapped, location, onDamage);
+    long end = framesBytes;
+    for (Page page : pages) {
+      long start = Page.start(end, page.lengthBytes());
+      page.moveTo(file, start);
+      end = start + page.lengthBytes() + Integer.BYTES;
+    }
+    onMapped.run();
+  }
+
+  /** Ends the file. */
   public void finish() throws IOException {
+    endFrame();
+    long end = framesBytes;
+    for (Page page : pages) {
+      long start = Page.start(end, page.lengthBytes());
+      sink.write(new byte[(int) (start - end)]);
+      sink.write(page.toStored());
+      end = start + page.lengthBytes() + Integer.BYTES;
+    }
+    if (hasPages()) {
+      sink.write(
+          ByteBuffer.allocate(TRAILER_BYTES)
+              .order(ByteOrder.LITTLE_ENDIAN)
+              .putLong(framesBytes)
+              .putLong(~framesBytes)
+              .array());
+    }
+  }
+
+  private void endFrame() throws IOException {
     int length = frame.position() - HEADER_BYTES;
     if (length == 0) {
       return;
@@ -105,7 +163,8 @@ public final class StructureWriter {
     CRC32C crc = new CRC32C();
     crc.update(frame.array(), HEADER_BYTES, length);
     frame.putInt(0, length).putInt(Integer.BYTES, (int) crc.getValue());
-    sink.write(java.util.Arrays.copyOf(frame.array(), frame.position()));
+    framesBytes += frame.position();
+    sink.write(Arrays.copyOf(frame.array(), frame.position()));
     frame.position(HEADER_BYTES);
   }
 }

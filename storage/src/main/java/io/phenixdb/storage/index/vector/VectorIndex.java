@@ -1,5 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public interface VectorIndex extends AutoCloseable {
 
-  int dimension();
+  /** Vectors up to which every search is exact. */
+  int EXACT_UP_TO = 1024;
+
+  /** Its rows. */
+  VectorStore store();
+
+  default int dimension() {
+    return store().dimension();
+  }
 
   Distance distance();
 
@@ -23,9 +33,11 @@ public interface VectorIndex extends AutoCloseable {
   long size();
 
   /** What may take its large work off the processor; closed with the index. */
-  Accelerator accelerator();
+  default Accelerator accelerator() {
+    return store().accelerator();
+  }
 
-  /** Bytes held in memory. */
+  /** Bytes on the heap. */
   long memoryBytes();
 
   /** What it is doing, and what it knows about searches of an accuracy of 1 to 100 percent. */
@@ -66,22 +78,27 @@ public interface VectorIndex extends AutoCloseable {
   default void retrain() {}
 
   /**
-   * Lets the index read the vectors of COLD rows from the table instead of keeping copies. Called
-   * by the background thread whenever rows have come to that tier or left it; an index that reads
-   * vectors at every step may keep its copies.
+   * Prepares a query.
+   *
+   * @throws DatabaseException 22000 if it has another dimension than the vectors
    */
-  default void follow(TableVectors vectors) {}
-
-  /**
-   * Whether {@link #restore} does without the vectors of COLD rows, which {@link #follow} has told
-   * it of.
-   */
-  default boolean restoresColdRows() {
-    return false;
+  default Ranking ranking(float[] query) {
+    if (query.length != dimension()) {
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION,
+          "the query vector has " + query.length + " dimensions, the index needs " + dimension());
+    }
+    return new Ranking(distance(), query);
   }
 
-  /** Whether a row was added and not removed. */
-  boolean holds(long rowId);
+  /** Whether ranking every vector is what was asked for, or costs less than anything else. */
+  default boolean needsAll(Ranking ranking, int k, int accuracyPercent) {
+    long size = store().size();
+    return accuracyPercent >= 100
+        || size <= EXACT_UP_TO
+        || k * 4L >= size
+        || ranking.isDirectionless();
+  }
 
   /**
    * The {@code k} nearest accepted rows, fewer only when fewer exist.
@@ -105,14 +122,10 @@ public interface VectorIndex extends AutoCloseable {
         : new SearchThenFilter(this, filter, asked).nearest(query, k, accuracyPercent);
   }
 
-  /**
-   * The {@code k} nearest accepted ones of some rows, ranked exactly; for filters that leave few.
-   * Ids that the index does not hold are passed over.
-   */
-  VectorMatches nearestAmong(float[] query, int k, long[] rowIds, int count, RowFilter filter);
-
   /** All accepted rows at a distance of at most {@code radius}; exact. */
-  VectorMatches within(float[] query, double radius, RowFilter filter);
+  default VectorMatches within(float[] query, double radius, RowFilter filter) {
+    return store().within(ranking(query), radius, filter);
+  }
 
   /**
    * How much its structure has changed since it was made or restored, in rows; a measurement counts
@@ -132,11 +145,23 @@ public interface VectorIndex extends AutoCloseable {
    * come are left out, others are added to the structure.
    *
    * @param in what an index of the same dimension, distance and options has saved
-   * @param rows adds all rows by {@link #add} when it is called
+   * @param rows adds all rows by {@link #add} or {@link VectorStore#addStored} when it is called
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when what was saved is damaged: the
    *     index holds all rows then and has built its structure itself
    */
   void restore(StructureReader in, Runnable rows);
+
+  /**
+   * Fills this index, which is empty, from a tree in version 1 of the file format.
+   *
+   * @param standing the rows of the table; those that the file lacks are not added
+   */
+  default void importTree(StructureReader in, RowFilter standing) {}
+
+  /**
+   * Takes the links of an HNSW graph in version 1 of the file format, after all rows were added.
+   */
+  default void importGraph(StructureReader in) {}
 
   @Override
   void close();

@@ -78,8 +78,8 @@ public record Manifest(
         approximateJoins);
   }
 
-  /** The same state without files of indexes: whoever opens it builds them. */
-  public Manifest withoutIndexes() {
+  /** The same with only some of its index files. */
+  public Manifest withIndexes(Predicate<IndexFile> kept) {
     return new Manifest(
         generation,
         applied,
@@ -89,7 +89,7 @@ public record Manifest(
         sequences,
         tables,
         databaseId,
-        List.of(),
+        indexes.stream().filter(kept).toList(),
         approximateJoins);
   }
 

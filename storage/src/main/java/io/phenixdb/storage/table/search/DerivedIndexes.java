@@ -25,26 +25,26 @@ import io.phenixdb.storage.index.rpi.IvfPqIndex;
 import io.phenixdb.storage.index.rpi.IvfPqOptions;
 import io.phenixdb.storage.index.rpi.RpiIndex;
 import io.phenixdb.storage.index.rpi.RpiOptions;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorIndex;
-import io.phenixdb.storage.index.vector.VectorMemory;
 
 /**
  * The derived indexes that there are: RPI, HNSW and IVF_PQ for vectors, posting lists for texts,
  * the PGM for graphs.
  */
 public final class DerivedIndexes implements DerivedIndexFactory {
-  private final VectorMemory memory;
+  private final Accelerators accelerators;
   private final GraphMemory graphMemory;
-  private final GraphBudget graphBudget = GraphBudget.ofHeap();
+  private final GraphBudget graphBudget = GraphBudget.ofMachine();
 
   /** Indexes on the heap. */
   public DerivedIndexes() {
-    this(VectorMemory.HEAP, GraphMemory.HEAP);
+    this(Accelerators.NONE, GraphMemory.HEAP);
   }
 
-  /** Indexes whose full-precision vectors and whose large arrays of graphs are elsewhere. */
-  public DerivedIndexes(VectorMemory memory, GraphMemory graphMemory) {
-    this.memory = memory;
+  /** Indexes that may use a GPU, and whose large arrays of graphs and texts may be in files. */
+  public DerivedIndexes(Accelerators accelerators, GraphMemory graphMemory) {
+    this.accelerators = accelerators;
     this.graphMemory = graphMemory;
   }
 
@@ -69,19 +69,25 @@ public final class DerivedIndexes implements DerivedIndexFactory {
               dimension,
               definition.distance(),
               RpiOptions.of(definition.options(), graphBudget),
-              memory);
+              accelerators);
       case HNSW ->
-          new HnswIndex(
-              dimension, definition.distance(), HnswOptions.of(definition.options()), memory);
+          HnswIndex.create(
+              dimension,
+              definition.distance(),
+              HnswOptions.of(definition.options()).graph(graphBudget),
+              accelerators);
       case IVF_PQ ->
           IvfPqIndex.create(
-              dimension, definition.distance(), IvfPqOptions.of(definition.options()), memory);
+              dimension,
+              definition.distance(),
+              IvfPqOptions.of(definition.options()),
+              accelerators);
     };
   }
 
   @Override
   public VectorReader reader(VectorIndexDefinition definition, DerivedIndex index, RowSource rows) {
-    return new IndexVectorReader(definition, ((VectorIndexMaintainer) index).index(), rows);
+    return new IndexVectorReader(definition, (VectorIndexMaintainer) index, rows);
   }
 
   @Override

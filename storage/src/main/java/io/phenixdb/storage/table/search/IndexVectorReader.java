@@ -13,9 +13,9 @@ import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.Distances;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
-import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorMatches;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +23,26 @@ import org.jspecify.annotations.Nullable;
  * transaction's own rows, which are ranked exactly. Confined to the transaction's thread.
  */
 final class IndexVectorReader implements VectorReader {
-  /** Rows that a filter may leave and still be ranked one by one rather than searched for. */
-  private static final int RANK_ALL_UP_TO = 2500;
 
   private final VectorIndexDefinition definition;
   private final VectorIndex index;
+  private final VectorIndexMaintainer maintainer;
   private final RowSource source;
+  private @Nullable Search last;
 
-  IndexVectorReader(VectorIndexDefinition definition, VectorIndex index, RowSource source) {
+  private record Search(
+      float[] query,
+      float[] components,
+      int k,
+      int accuracy,
+      @Nullable Object filter,
+      Object series) {}
+
+  IndexVectorReader(
+      VectorIndexDefinition definition, VectorIndexMaintainer maintainer, RowSource source) {
     this.definition = definition;
-    this.index = index;
+    this.maintainer = maintainer;
+    this.index = maintainer.index();
     this.source = source;
   }
 
@@ -40,23 +50,20 @@ final class IndexVectorReader implements VectorReader {
   public VectorMatches nearest(
       float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter) {
     int accuracy = check(query, k, accuracyPercent);
-    RowFilter visible = visible(filter);
-    VectorMatches committed;
-    if (filter != null && filter.size() <= RANK_ALL_UP_TO) {
-      long[] rowIds = filter.toArray();
-      committed = index.nearestAmong(query, k, rowIds, rowIds.length, visible);
-    } else {
-      committed = index.nearest(query, k, accuracy, visible);
-    }
-    return withOwn(committed, query, k, filter);
+    VisibleEntries visible = visible(filter, series(query, k, accuracy, filter));
+    return withOwn(visible.toRows(index.nearest(query, k, accuracy, visible)), query, k, filter);
   }
 
   @Override
   public @Nullable VectorMatches nearestAsking(
       float[] query, int k, int accuracyPercent, BatchFilter filter) {
     int accuracy = check(query, k, accuracyPercent);
-    VectorMatches committed = index.nearestAsking(query, k, accuracy, visible(null), filter);
-    return committed == null ? null : withOwn(committed, query, k, ownAccepted(filter));
+    VisibleEntries visible = visible(null, series(query, k, accuracy, filter));
+    VectorMatches committed =
+        index.nearestAsking(query, k, accuracy, visible, visible.byKey(filter));
+    return committed == null
+        ? null
+        : withOwn(visible.toRows(committed), query, k, ownAccepted(filter));
   }
 
   /** The transaction's own rows that a filter accepts, or null when it has none. */
@@ -85,7 +92,8 @@ final class IndexVectorReader implements VectorReader {
   @Override
   public VectorMatches within(float[] query, double radius, @Nullable RowIdSet filter) {
     check(query);
-    VectorMatches committed = index.within(query, radius, visible(filter));
+    VisibleEntries visible = visible(filter, null);
+    VectorMatches committed = visible.toRows(index.within(query, radius, visible));
     NearestRows own = new NearestRows(Integer.MAX_VALUE - 8);
     Ranking ranking = rankOwn(query, radius, filter, own);
     return ranking == null
@@ -93,26 +101,27 @@ final class IndexVectorReader implements VectorReader {
         : merge(committed, own.drain(ranking, 0, 0), Integer.MAX_VALUE);
   }
 
-  private RowFilter visible(@Nullable RowIdSet filter) {
+  private VisibleEntries visible(@Nullable RowIdSet filter, @Nullable Object series) {
     TableReader table = source.reader(definition.tableId());
-    if (filter == null) {
-      return table::visible;
-    }
-    double share = Math.min(1, (filter.size() + 1.0) / (index.size() + 1.0));
-    return new Accepted(filter, table, share);
+    return filter == null
+        ? new VisibleEntries(maintainer.versions(), table::visible, series)
+        : new VisibleEntries.InSet(maintainer, table, filter, series);
   }
 
-  /** Visible rows of a set. */
-  private record Accepted(RowIdSet rows, TableReader table, double share) implements RowFilter {
-    @Override
-    public boolean accepts(long rowId) {
-      return rows.accepts(rowId) && table.visible(rowId);
-    }
-
-    @Override
-    public @Nullable RowFilter recurring() {
-      return rows.isKept() ? rows : null;
-    }
+  /** The series of the last search if this one only asks for more rows, and otherwise a new one. */
+  @SuppressWarnings("ReferenceEquality")
+  private Object series(float[] query, int k, int accuracy, @Nullable Object filter) {
+    Search before = last;
+    boolean resumes =
+        before != null
+            && k > before.k
+            && accuracy == before.accuracy
+            && filter == before.filter
+            && query == before.query
+            && Arrays.equals(query, before.components);
+    Object series = before != null && resumes ? before.series : new Object();
+    last = new Search(query, query.clone(), k, accuracy, filter, series);
+    return series;
   }
 
   /** Ranks the transaction's own rows; returns null when there are none. */

@@ -1,8 +1,6 @@
 package io.phenixdb.storage.table.search;
 
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.VectorColumn;
@@ -13,16 +11,18 @@ import io.phenixdb.storage.engine.spi.StoredRows;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
-import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
+import io.phenixdb.storage.index.vector.VectorStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,39 +32,51 @@ import org.jspecify.annotations.Nullable;
 final class VectorIndexMaintainer implements DerivedIndex {
   private static final int MAX_KIND_BYTES = 1 << 16;
 
+  /** Starts the description in a file. Version 1 has no such prefix. */
+  private static final String VERSION_2 = "vectors 2 ";
+
   private final long tableId;
   private final int column;
-  private final ColumnDefinition indexed;
+  private final TableDefinition table;
   private final int targetAccuracyPercent;
   private final VectorIndex index;
 
-  private @Nullable StoredRows storedRows;
+  private final RowVersions versions = new RowVersions();
 
-  /** Rows in the COLD tier when the index was last told of them. Background thread only. */
-  private long coldRows;
+  /** Changes that the file lacks and that the index does not count. */
+  private final LongAdder ownChanges = new LongAdder();
+
+  /** Behind the last row that was given to it. */
+  private volatile long nextRowId = 1;
 
   /** What must be the same for a saved structure to fit. */
-  private final byte[] kind;
+  private final String kind;
+
+  private final VectorIndexDefinition.Method method;
 
   VectorIndexMaintainer(
       VectorIndexDefinition definition, TableDefinition table, VectorIndex index) {
-    this.indexed = table.columns().get(definition.column());
+    this.table = table;
+    this.method = definition.method();
     this.kind =
-        (definition.method()
-                + " "
-                + index.distance()
-                + " "
-                + index.dimension()
-                + " "
-                + new TreeMap<>(definition.options()))
-            .getBytes(StandardCharsets.UTF_8);
+        method
+            + " "
+            + index.distance()
+            + " "
+            + index.dimension()
+            + " "
+            + new TreeMap<>(definition.options());
     this.tableId = definition.tableId();
     this.column = definition.column();
     this.targetAccuracyPercent = definition.targetAccuracyPercent();
     this.index = index;
   }
 
-  /** The index. */
+  RowVersions versions() {
+    return versions;
+  }
+
+  /** The index, whose row ids are the keys of {@link #versions}. */
   VectorIndex index() {
     return index;
   }
@@ -81,34 +93,64 @@ final class VectorIndexMaintainer implements DerivedIndex {
 
   @Override
   public void rowsCommitted(long changedTableId, long[] rowIds, Batch rows) {
-    if (changedTableId != tableId) {
-      return;
+    if (changedTableId == tableId) {
+      add(rowIds, rows, null);
     }
+  }
+
+  @Override
+  public BiConsumer<long[], Batch> replacing(long changedTableId, Iterable<long[]> ended) {
+    LongStream.Builder held = LongStream.builder();
+    for (long[] rowIds : ended) {
+      Arrays.stream(rowIds)
+          .map(versions::key)
+          .filter(key -> index.store().find(key) >= 0)
+          .forEach(held);
+    }
+    long[] keys = held.build().toArray();
+    EndedVectors reusable = keys.length == 0 ? null : new EndedVectors(index.store(), keys);
+    return (rowIds, rows) -> add(rowIds, rows, reusable);
+  }
+
+  private void add(long[] rowIds, Batch rows, @Nullable EndedVectors reusable) {
     VectorColumn vectors = (VectorColumn) rows.column(column);
-    if (vectors.nulls() == null) {
-      index.add(rowIds, vectors.values(), rows.size());
-      return;
-    }
-    int dimension = vectors.dimension();
-    long[] presentIds = new long[rows.size()];
-    float[] present = new float[Math.multiplyExact(rows.size(), dimension)];
+    int[] positions = new int[rows.size()];
+    long[] added = new long[rows.size()];
+    long end = nextRowId;
     int count = 0;
     for (int row = 0; row < rows.size(); row++) {
-      if (!vectors.isNull(row)) {
-        System.arraycopy(vectors.values(), row * dimension, present, count * dimension, dimension);
-        presentIds[count++] = rowIds[row];
+      end = Math.max(end, rowIds[row] + 1);
+      if (vectors.isNull(row)) {
+        continue;
+      }
+      long key =
+          reusable == null
+              ? RowVersions.NONE
+              : reusable.take(vectors.values(), row * vectors.dimension());
+      if (key != RowVersions.NONE && versions.add(key, rowIds[row])) {
+        ownChanges.increment();
+      } else {
+        positions[count] = row;
+        added[count++] = rowIds[row];
       }
     }
     if (count > 0) {
-      index.add(Arrays.copyOf(presentIds, count), present, count);
+      index.add(
+          added,
+          (count == rows.size() ? vectors : vectors.gather(positions, count)).values(),
+          count);
     }
+    nextRowId = end;
   }
 
   @Override
   public void rowsPurged(long changedTableId, long[] rowIds, int count) {
     if (changedTableId == tableId) {
       for (int i = 0; i < count; i++) {
-        index.remove(rowIds[i]);
+        long key = versions.purge(rowIds[i]);
+        if (key != RowVersions.NONE) {
+          index.remove(key);
+        }
       }
     }
   }
@@ -130,33 +172,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
 
   @Override
   public void follow(StoredRows rows) {
-    storedRows = rows;
-    long cold = rows.coldRows(tableId);
-    if (cold != coldRows) {
-      coldRows = cold;
-      index.follow(new Stored(rows, rowId -> true));
-    }
-  }
-
-  /** The table's vectors, as far as their rows pass a test. */
-  private final class Stored implements TableVectors {
-    private final StoredRows rows;
-    private final LongPredicate present;
-
-    Stored(StoredRows rows, LongPredicate present) {
-      this.rows = rows;
-      this.present = present;
-    }
-
-    @Override
-    public boolean isCold(long rowId) {
-      return present.test(rowId) && rows.tier(tableId, rowId) == Tier.COLD;
-    }
-
-    @Override
-    public boolean read(long rowId, float[] out, int offset) {
-      return rows.readVector(tableId, rowId, indexed.id(), indexed.type(), out, offset);
-    }
+    index.store().readFrom(versions.byKey(rows.vectors(table, column)));
   }
 
   @Override
@@ -166,7 +182,8 @@ final class VectorIndexMaintainer implements DerivedIndex {
 
   @Override
   public long unsavedChanges() {
-    return index.structureChanges();
+    long changes = index.structureChanges();
+    return changes == 0 ? 0 : changes + ownChanges.sum();
   }
 
   @Override
@@ -176,47 +193,56 @@ final class VectorIndexMaintainer implements DerivedIndex {
 
   @Override
   public void save(StructureWriter out) throws IOException {
-    out.writeInt(kind.length);
-    out.writeBytes(kind, kind.length);
+    byte[] description = (VERSION_2 + kind).getBytes(StandardCharsets.UTF_8);
+    out.writeInt(description.length);
+    out.writeBytes(description, description.length);
+    // The limit comes first: what is written after it holds at least the rows before it.
+    long limit = nextRowId;
+    out.writeLong(limit);
+    SavedEntries.write(out, index.store(), versions, limit);
     index.save(out);
   }
 
   @Override
   public void restore(StructureReader saved, RowFeed rows) {
-    byte[] savedKind = new byte[saved.readInt(0, MAX_KIND_BYTES)];
-    saved.readBytes(savedKind, savedKind.length);
-    if (!Arrays.equals(kind, savedKind)) {
-      index.load(rows::all);
+    byte[] bytes = new byte[saved.readInt(0, MAX_KIND_BYTES)];
+    saved.readBytes(bytes, bytes.length);
+    String description = new String(bytes, StandardCharsets.UTF_8);
+    if (description.equals(VERSION_2 + kind)) {
+      long limit = saved.readLong();
+      nextRowId = limit;
+      SavedEntries.read(saved, index.store(), versions, rows.standing(tableId, limit));
+      index.restore(saved, () -> rows.from(tableId, limit));
+    } else if (description.equals(kind)) {
+      restoreVersion1(saved, rows);
+      ownChanges.add(index.size());
+    } else {
       throw saved.damaged("it holds an index of another kind");
     }
-    StoredRows stored = storedRows;
-    if (stored == null || coldRows == 0 || !index.restoresColdRows()) {
-      index.restore(saved, rows::all);
-      return;
-    }
-    // Cold rows that have ended since are still there: the index must not take them up again.
-    RowIdSet standing = rows.standing(tableId, Long.MAX_VALUE);
-    Stored vectors = new Stored(stored, standing::accepts);
-    index.follow(vectors);
-    index.restore(saved, rows::allButCold);
-    standing.forEach(rowId -> {
-      if (!index.holds(rowId) && vectors.isCold(rowId)) {
-        add(rowId, vectors); // it came after the index was saved, or has no vector
-      }
-    });
-    index.follow(new Stored(stored, rowId -> true));
   }
 
-  private void add(long rowId, TableVectors vectors) {
-    float[] vector = new float[index.dimension()];
-    if (vectors.read(rowId, vector, 0)) {
-      index.add(new long[] {rowId}, vector, 1);
+  private void restoreVersion1(StructureReader saved, RowFeed rows) {
+    if (method == VectorIndexDefinition.Method.HNSW) {
+      index.load(rows::all);
+      index.importGraph(saved);
+      return;
     }
+    RowIdSet standing = rows.standing(tableId, Long.MAX_VALUE);
+    index.importTree(saved, standing);
+    VectorStore store = index.store();
+    float[] vector = new float[index.dimension()];
+    index.load(() ->
+        standing.forEach(rowId -> {
+          nextRowId = rowId + 1;
+          if (store.find(rowId) < 0 && store.vectors().read(rowId, vector, 0)) {
+            index.add(new long[] {rowId}, vector, 1);
+          }
+        }));
   }
 
   @Override
   public long memoryBytes() {
-    return index.memoryBytes();
+    return index.memoryBytes() + versions.memoryBytes();
   }
 
   @Override
@@ -224,7 +250,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
     VectorIndexStatus status = index.status(targetAccuracyPercent);
     return new DerivedIndexInfo(
         index.size(),
-        index.memoryBytes(),
+        memoryBytes(),
         status.state().name().toLowerCase(Locale.ROOT),
         status,
         index.accelerator().status());

@@ -275,6 +275,11 @@ public final class BlockCache {
       columns.set(entry.slot, column);
     }
 
+    /** Whether so many more bytes would evict nothing. */
+    boolean hasRoom(long bytes) {
+      return usedBytes() + bytes <= limitBytes.getAsLong();
+    }
+
     /** The blocks that are here, ascending. */
     int[] held() {
       return IntStream.range(0, entries.length).filter(this::holds).toArray();

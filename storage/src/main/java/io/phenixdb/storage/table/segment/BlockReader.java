@@ -5,7 +5,9 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.codec.BlockCodec;
+import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.EncodedColumn;
+import io.phenixdb.storage.column.codec.EncodedVectors;
 import io.phenixdb.storage.column.codec.RangeCheck;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -13,6 +15,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.tier.ObjectStore;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -167,7 +170,8 @@ final class BlockReader {
     return BlockCodec.valueSizes(in.bytes(), in.check(), type(position), rows, place(part));
   }
 
-  private <T> T repairing(Supplier<T> read) {
+  /** Reads, and reads again if a damaged file could be repaired. */
+  <T> T repairing(Supplier<T> read) {
     try {
       return read.get();
     } catch (DatabaseException e) {
@@ -207,6 +211,73 @@ final class BlockReader {
     BlockPart part = part(block, position);
     if (hasPages(part)) {
       verify(part, bytes(part), checksums(part), 0, part.lengthBytes());
+    }
+  }
+
+  /** A column of a block, which is read by ranges of bytes. */
+  final class Part {
+    private final int block;
+    private final int position;
+    private final BlockPart part;
+
+    /** A bit for each verified page. Racy, because a lost bit only repeats a check. */
+    private final int[] verifiedPages;
+
+    Part(int block, int position) {
+      this.block = block;
+      this.position = position;
+      this.part = part(block, position);
+      this.verifiedPages =
+          new int[part.lengthBytes() / PageChecksums.PAGE_BYTES / Integer.SIZE + 1];
+    }
+
+    int lengthBytes() {
+      return part.lengthBytes();
+    }
+
+    /** Bytes that are not verified by this call. */
+    ByteBuffer range(int from, int to) {
+      return store.getRange(name, part.offsetBytes() + from, to - from).slice();
+    }
+
+    /** Verifies those pages of a range that were not verified before. */
+    void verifyOnce(int from, int to) {
+      for (int page = from / PageChecksums.PAGE_BYTES;
+          page * PageChecksums.PAGE_BYTES < to;
+          page++) {
+        if ((verifiedPages[page >> 5] & 1 << page) == 0) {
+          verifyPage(page);
+        }
+      }
+    }
+
+    private void verifyPage(int page) {
+      if (!hasPages(part)) {
+        var _ = verified(part, position);
+        Arrays.fill(verifiedPages, -1);
+        return;
+      }
+      int from = page * PageChecksums.PAGE_BYTES;
+      ByteBuffer bytes = range(from, Math.min(lengthBytes(), from + PageChecksums.PAGE_BYTES));
+      long checksumAt = footer.pagesAt() + part.pagesBytes() + (long) page * Integer.BYTES;
+      if (PageChecksums.verify(
+              bytes, store.getRange(name, checksumAt, Integer.BYTES), 0, bytes.limit())
+          < 0) {
+        throw damaged(part, "the page at byte " + from + " has another checksum");
+      }
+      verifiedPages[page >> 5] |= 1 << page;
+    }
+
+    /** The header of a VECTOR column, or null if the part is compressed. */
+    @Nullable EncodedVectors vectorHeader() {
+      int length = Math.min(lengthBytes(), EncodedVectors.MAX_HEADER_BYTES);
+      verifyOnce(0, length);
+      return EncodedVectors.ofBlock(
+          new ByteReader(range(0, length), place(part)), type(position), rows(block));
+    }
+
+    ColumnVector decodeAll() {
+      return decode(block, position);
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  * without the other pages. A column of one page has none: its own checksum does. Stateless.
  */
 final class PageChecksums {
-  private static final int PAGE_BYTES = 4096;
+  static final int PAGE_BYTES = 4096;
 
   private PageChecksums() {}
 

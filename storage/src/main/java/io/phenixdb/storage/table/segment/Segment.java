@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.RemoteUse;
@@ -54,6 +55,9 @@ public final class Segment {
   private final SegmentReads reads;
   private final Consumer<DatabaseException> repair;
   private volatile boolean released;
+
+  /** By slot, created on demand. Racy, because a lost one is only created again. */
+  private volatile @Nullable SegmentVectors @Nullable [] vectors;
 
   /**
    * Where a segment is.
@@ -381,6 +385,28 @@ public final class Segment {
             ? reader.decode(block, position, rows, count)
             : columnAt(block, position).gather(rows, count);
     return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** The vectors of a column that the segment has. A COLD block is read as a whole. */
+  public VectorBlock vectors(int block, int columnId) {
+    int position = position(columnId);
+    if (tier == Tier.COLD) {
+      return (VectorColumn) columnAt(block, position);
+    }
+    @Nullable SegmentVectors[] all = vectors;
+    if (all == null) {
+      all = new SegmentVectors[blockCount() * columnIds.length];
+      vectors = all;
+    }
+    int slot = slot(block, position);
+    SegmentVectors found = all[slot];
+    if (found == null || found.hasFailed()) {
+      found =
+          reader.repairing(
+              () -> new SegmentVectors(reader.new Part(block, position), cached, slot));
+      all[slot] = found;
+    }
+    return found;
   }
 
   /** The approximate size of each value of a column that the segment has. */

@@ -298,7 +298,7 @@ public final class DatabaseState {
       if (store != null && definition != null) {
         store.apply(effects.commitTimestamp(), table, oldestSnapshot);
         if (following) {
-          followers.rowsCommitted(definition, table.inserted());
+          followers.rowsCommitted(definition, table);
         }
       }
     }

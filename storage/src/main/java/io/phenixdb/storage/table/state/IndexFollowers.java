@@ -20,13 +20,14 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import io.phenixdb.storage.engine.spi.RowFeed;
-import io.phenixdb.storage.engine.spi.StoredRows;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.ColumnVectors;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.VisibleRows;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -54,7 +56,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class IndexFollowers {
   private static final Logger LOGGER = LoggerFactory.getLogger(IndexFollowers.class);
-  private static final Set<Tier> NEAR = EnumSet.of(Tier.HOT, Tier.WARM);
 
   private final DerivedIndexFactory factory;
   private final SnapshotRegistry snapshots;
@@ -63,8 +64,6 @@ public final class IndexFollowers {
 
   /** Indexes that are being made, and what each will take beyond what it has by then. */
   private final Map<DerivedIndex, Long> inTheMaking = new ConcurrentHashMap<>();
-
-  private final StoredRows storedRows;
 
   /** Held while an index is maintained, so that it is not closed meanwhile. */
   private final Object maintenance = new Object();
@@ -76,7 +75,6 @@ public final class IndexFollowers {
     this.factory = factory;
     this.snapshots = snapshots;
     this.stores = stores;
-    this.storedRows = new CommittedRows(stores);
   }
 
   /** The index of a catalog object, or null when it is not built yet or gone. */
@@ -134,7 +132,7 @@ public final class IndexFollowers {
   /** Gives a new index the rows that were committed between two watermarks. */
   void catchUp(DerivedIndex index, Plan plan, Watermark from, Watermark to, LongConsumer read) {
     for (TableDefinition table : plan.tables()) {
-      feed(index, table, from.below(table.id()), to.timestamp(), EnumSet.allOf(Tier.class), read);
+      feed(index, table, from.below(table.id()), to.timestamp(), read);
     }
   }
 
@@ -208,11 +206,10 @@ public final class IndexFollowers {
   }
 
   DerivedIndex build(Plan plan, long timestamp, LongConsumer read) {
-    DerivedIndex index = plan.create().get();
-    Set<Tier> all = EnumSet.allOf(Tier.class);
+    DerivedIndex index = create(plan);
     inTheMaking.put(index, 0L);
     try {
-      index.load(() -> plan.tables().forEach(table -> feed(index, table, 1, timestamp, all, read)));
+      index.load(() -> plan.tables().forEach(table -> feed(index, table, 1, timestamp, read)));
       return index;
     } catch (RuntimeException | Error e) {
       index.close();
@@ -222,13 +219,22 @@ public final class IndexFollowers {
     }
   }
 
+  private DerivedIndex create(Plan plan) {
+    DerivedIndex index = plan.create().get();
+    // A table that is not committed yet has no store.
+    index.follow((table, column) ->
+        stores.apply(table.id()) instanceof TableStore store
+            ? new ColumnVectors(store, table, column)
+            : (_, _, _) -> false);
+    return index;
+  }
+
   private DerivedIndex restoreOrBuild(
       Plan plan, long timestamp, @Nullable StructureReader structure) {
     if (structure == null) {
       return build(plan, timestamp);
     }
-    DerivedIndex index = plan.create().get();
-    index.follow(storedRows);
+    DerivedIndex index = create(plan);
     StandingRows rows = new StandingRows(index, plan, timestamp);
     inTheMaking.put(index, structure.sizeBytes());
     try {
@@ -268,11 +274,6 @@ public final class IndexFollowers {
     }
 
     @Override
-    public void allButCold() {
-      plan.tables().forEach(table -> feed(index, table, 1, timestamp, NEAR, rows -> {}));
-    }
-
-    @Override
     public void from(long tableId, long firstRowId) {
       for (TableDefinition table : plan.tables()) {
         if (table.id() == tableId) {
@@ -289,7 +290,7 @@ public final class IndexFollowers {
   }
 
   private void feed(DerivedIndex index, TableDefinition table, long firstRowId, long timestamp) {
-    feed(index, table, firstRowId, timestamp, EnumSet.allOf(Tier.class), rows -> {});
+    feed(index, table, firstRowId, timestamp, rows -> {});
   }
 
   private void feed(
@@ -297,7 +298,6 @@ public final class IndexFollowers {
       TableDefinition table,
       long firstRowId,
       long timestamp,
-      Set<Tier> tiers,
       LongConsumer read) {
     TableStore store = stores.apply(table.id());
     if (store == null) {
@@ -317,7 +317,7 @@ public final class IndexFollowers {
                 ColumnSelection.of(table, columns),
                 timestamp,
                 null,
-                new ScanRequest(columns, List.of(), tiers),
+                new ScanRequest(columns, List.of(), EnumSet.allOf(Tier.class)),
                 new ScanStatistics())
             .from(firstRowId)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
@@ -332,16 +332,21 @@ public final class IndexFollowers {
   }
 
   /** Tells the followers of a table about its new rows. */
-  void rowsCommitted(TableDefinition table, List<InsertedRows> inserted) {
+  void rowsCommitted(TableDefinition table, TableEffects effects) {
     List<DerivedIndex> followers = followers(table.id());
-    if (followers.isEmpty()) {
+    if (followers.isEmpty() || effects.inserted().isEmpty()) {
       return;
     }
-    for (InsertedRows rows : inserted) {
+    List<BiConsumer<long[], Batch>> receivers = new ArrayList<>(followers.size());
+    for (DerivedIndex index : followers) {
+      receivers.add(
+          effects.ended().isEmpty()
+              ? (rowIds, rows) -> index.rowsCommitted(table.id(), rowIds, rows)
+              : index.replacing(table.id(), effects.ended()));
+    }
+    for (InsertedRows rows : effects.inserted()) {
       Batch whole = wholeRows(table, rows);
-      for (DerivedIndex index : followers) {
-        index.rowsCommitted(table.id(), rows.rowIds(), whole);
-      }
+      receivers.forEach(receiver -> receiver.accept(rows.rowIds(), whole));
     }
   }
 
@@ -414,7 +419,7 @@ public final class IndexFollowers {
     SnapshotRegistry.Pin pin = snapshots.pin(() -> Long.MAX_VALUE);
     try {
       index.maintain();
-      index.follow(storedRows);
+
     } finally {
       snapshots.unpin(pin);
     }

@@ -17,7 +17,6 @@ import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.TestVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorMatches;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -280,7 +279,7 @@ abstract class GpuConformance {
   /** How many vectors the card has decided, all as the processor does. */
   private int route(RandomTree tree) {
     try (Accelerator accelerator =
-        new VectorStore(tree.dimension(), gpu.beside(VectorMemory.HEAP)).accelerator()) {
+        new VectorStore(tree.dimension(), gpu.accelerators()).accelerator()) {
       int[] leaves = accelerator.route(tree);
       assertNull(gpu.failure());
       return tree.assertRouted(leaves);

@@ -299,22 +299,21 @@ class GpuFallbackTest {
     AtomicBoolean reachable = new AtomicBoolean(true);
     Gpu gpu = driver.gpu(StandInDriver.EAGER);
     try (TwinIndexes twins = TwinIndexes.exact(gpu, DIMENSION, Distance.EUCLIDEAN, rows)) {
-      twins.helped.follow(
-          new TableVectors() {
-            @Override
-            public boolean isCold(long rowId) {
-              return true;
-            }
+      twins
+          .helped
+          .store()
+          .readFrom(
+              new TableVectors() {
 
-            @Override
-            public boolean read(long rowId, float[] out, int offset) {
-              if (!reachable.get()) {
-                throw new DatabaseException(SqlState.DATA_EXCEPTION, "out of reach");
-              }
-              System.arraycopy(rows, (int) (rowId - 1) * DIMENSION, out, offset, DIMENSION);
-              return true;
-            }
-          });
+                @Override
+                public boolean read(long rowId, float[] out, int offset) {
+                  if (!reachable.get()) {
+                    throw new DatabaseException(SqlState.DATA_EXCEPTION, "out of reach");
+                  }
+                  System.arraycopy(rows, (int) (rowId - 1) * DIMENSION, out, offset, DIMENSION);
+                  return true;
+                }
+              });
       reachable.set(false);
       assertThrows(
           DatabaseException.class, () -> twins.helped.nearest(QUERY, 1, 100, RowFilter.ALL));

@@ -3,12 +3,12 @@ package io.phenixdb.storage.index.gpu;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.ExactVectorIndex;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorMatches;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -19,9 +19,9 @@ final class TwinIndexes implements AutoCloseable {
   final VectorIndex plain;
   private long nextRowId = 1;
 
-  TwinIndexes(Gpu gpu, Function<VectorMemory, VectorIndex> make) {
-    this.helped = make.apply(gpu.beside(VectorMemory.HEAP));
-    this.plain = make.apply(VectorMemory.HEAP);
+  TwinIndexes(Gpu gpu, Function<Accelerators, VectorIndex> make) {
+    this.helped = make.apply(gpu.accelerators());
+    this.plain = make.apply(Accelerators.NONE);
   }
 
   /** Indexes without a structure, whose next search goes to the card. */

@@ -6,30 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.proximity.GraphBudget;
+import io.phenixdb.storage.index.proximity.GraphOnlyIndex;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
-import io.phenixdb.storage.index.vector.MappedVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexConformance;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class HnswIndexTest implements VectorIndexConformance {
-  @TempDir Path folder;
 
+  /** Without the tree, which would answer most of these searches. */
   @Override
   public VectorIndex create(int dimension, Distance distance) {
-    return new HnswIndex(
-        dimension, distance, new HnswOptions(12, 60, 0), new MappedVectors(folder));
+    return new GraphOnlyIndex(
+        dimension,
+        distance,
+        new HnswOptions(12, 60, 0).graph(GraphBudget.ofMachine()),
+        Accelerators.NONE);
   }
 
   @Override
   public void settle(VectorIndex index) {
-    HnswIndex hnsw = (HnswIndex) index;
-    hnsw.maintain();
-    for (int i = 0; i < 64 && hnsw.freshCount() > 0; i++) {
-      hnsw.maintain();
+    for (int i = 0; i < 8; i++) {
+      index.maintain();
     }
   }
 

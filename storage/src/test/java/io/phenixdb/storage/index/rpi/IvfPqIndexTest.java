@@ -5,23 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
-import io.phenixdb.storage.index.vector.MappedVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexConformance;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class IvfPqIndexTest implements VectorIndexConformance {
-  @TempDir Path folder;
 
   @Override
   public VectorIndex create(int dimension, Distance distance) {
-    return IvfPqIndex.create(
-        dimension, distance, IvfPqOptions.defaults(), new MappedVectors(folder));
+    return IvfPqIndex.create(dimension, distance, IvfPqOptions.defaults(), Accelerators.NONE);
   }
 
   @Override

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.index.vector.Accelerators;
+import io.phenixdb.storage.index.vector.AskedFilter;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.ExactVectorIndex;
 import io.phenixdb.storage.index.vector.RowFilter;
@@ -13,7 +15,6 @@ import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexConformance;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import io.phenixdb.storage.index.vector.VectorMatches;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.Arrays;
 import java.util.Random;
@@ -25,7 +26,7 @@ class RpiIndexTest implements VectorIndexConformance {
 
   @Override
   public VectorIndex create(int dimension, Distance distance) {
-    return RpiIndex.create(dimension, distance, RpiOptions.defaults(), VectorMemory.HEAP);
+    return RpiIndex.create(dimension, distance, RpiOptions.defaults(), Accelerators.NONE);
   }
 
   @Override
@@ -39,9 +40,9 @@ class RpiIndexTest implements VectorIndexConformance {
   void distancesAndDimensionsThatNoTreeServesAreScanned() {
     assertInstanceOf(
         ExactVectorIndex.class,
-        RpiIndex.create(8, Distance.HAMMING, RpiOptions.defaults(), VectorMemory.HEAP));
+        RpiIndex.create(8, Distance.HAMMING, RpiOptions.defaults(), Accelerators.NONE));
     VectorIndex wide =
-        RpiIndex.create(65_535, Distance.EUCLIDEAN, RpiOptions.defaults(), VectorMemory.HEAP);
+        RpiIndex.create(65_535, Distance.EUCLIDEAN, RpiOptions.defaults(), Accelerators.NONE);
     assertInstanceOf(ExactVectorIndex.class, wide);
     float[] vector = new float[65_535];
     vector[65_534] = 2;
@@ -99,7 +100,7 @@ class RpiIndexTest implements VectorIndexConformance {
     int count = 20_000;
     TestVectors vectors = new TestVectors(16, 20, 8, 0.1f, 3);
     VectorIndex index =
-        RpiIndex.create(16, Distance.EUCLIDEAN, RpiOptions.defaults(), VectorMemory.HEAP);
+        RpiIndex.create(16, Distance.EUCLIDEAN, RpiOptions.defaults(), Accelerators.NONE);
     index.add(LongStream.rangeClosed(1, count).toArray(), vectors.draw(count, 1), count);
     int leavesBefore = ((RpiIndex) index).state().leafCount();
     for (long id = 1; id <= count - 1500; id++) {
@@ -120,6 +121,30 @@ class RpiIndexTest implements VectorIndexConformance {
   }
 
   @Test
+  void aSearchThatStopsAskingReturnsNoPartialResult() {
+    int dimension = 64;
+    int count = 3_000;
+    Random random = new Random(1);
+    float[] rows = new float[count * dimension];
+    for (int i = 0; i < rows.length; i++) {
+      rows[i] = random.nextFloat();
+    }
+    VectorIndex index = create(dimension, Distance.EUCLIDEAN);
+    index.add(LongStream.range(0, count).toArray(), rows, count);
+    RowFilter rare = row -> row % 25 == 0;
+    int missed = 0;
+    for (int i = 0; i < 20; i++) {
+      float[] query = Arrays.copyOfRange(rows, i * dimension, (i + 1) * dimension);
+      double bound = index.nearest(query, 10, 100, rare).distances()[9];
+      if (index.nearestAsking(query, 10, 95, RowFilter.ALL, new AskedFilter(rare, 0.5))
+          instanceof VectorMatches found) {
+        missed += (int) Arrays.stream(found.distances()).filter(each -> each > bound).count();
+      }
+    }
+    assertTrue(missed <= 10, missed + " of 200 were missed");
+  }
+
+  @Test
   void leavesWithoutAcceptedRowsArePassedOver() {
     int count = 10_000;
     float[] line = new float[2 * count];
@@ -127,7 +152,7 @@ class RpiIndexTest implements VectorIndexConformance {
       line[2 * row] = row;
     }
     VectorIndex index =
-        RpiIndex.create(2, Distance.EUCLIDEAN, RpiOptions.defaults(), VectorMemory.HEAP);
+        RpiIndex.create(2, Distance.EUCLIDEAN, RpiOptions.defaults(), Accelerators.NONE);
     index.add(LongStream.range(0, count).toArray(), line, count);
     RowFilter farEnd =
         new RowFilter() {
@@ -156,7 +181,7 @@ class RpiIndexTest implements VectorIndexConformance {
     RpiIndex index =
         (RpiIndex)
             RpiIndex.create(
-                dimension, Distance.EUCLIDEAN, RpiOptions.defaults(), VectorMemory.HEAP);
+                dimension, Distance.EUCLIDEAN, RpiOptions.defaults(), Accelerators.NONE);
     index.load(() -> index.add(LongStream.range(0, count).toArray(), rows, count));
     assertEquals(0, index.status(95).inStructure());
     for (int step = 0; step < 2; step++) {

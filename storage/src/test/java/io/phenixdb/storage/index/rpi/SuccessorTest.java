@@ -1,17 +1,16 @@
 package io.phenixdb.storage.index.rpi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.TestVectors;
-import io.phenixdb.storage.index.vector.VectorMemory;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,7 +41,7 @@ class SuccessorTest {
       add(2_000);
       assertSame(old, index.state().codec());
       assertTrue(index.state().fresh().count() <= 1024 + BATCH, "the old tree takes them");
-      assertFalse(index.holds(7));
+      assertEquals(-1, index.store().find(7));
       TreeChecks.check(index);
     });
     index.maintain();
@@ -112,7 +111,7 @@ class SuccessorTest {
   }
 
   private void create(Distance distance) {
-    index = (RpiIndex) RpiIndex.create(DIMENSION, distance, new Stopping(), VectorMemory.HEAP);
+    index = (RpiIndex) RpiIndex.create(DIMENSION, distance, new Stopping(), Accelerators.NONE);
     addAtOnce(BUILT);
   }
 

@@ -94,10 +94,14 @@ interface AnswerConformance extends TestedIndex {
     double radius = all.isEmpty() ? 1 : all.get(random.nextInt(all.size())).distance();
     List<Row> within = all.stream().filter(row -> row.distance() <= radius).toList();
     assertEqualsModel(within, index.within(query, radius, filter), message + " within");
-    long[] some = model.keySet().stream().filter(id -> id % 7 == 0).mapToLong(x -> x).toArray();
+    long[] some =
+        model.keySet().stream()
+            .filter(id -> id % 7 == 0 && filter.accepts(id))
+            .mapToLong(x -> x)
+            .toArray();
     List<Row> among = all.stream().filter(row -> row.id() % 7 == 0).limit(k).toList();
     assertEqualsModel(
-        among, index.nearestAmong(query, k, some, some.length, filter), message + " among");
+        among, index.nearest(query, k, 90, new ListedRows(some, 0.1)), message + " among");
   }
 
   @ParameterizedTest

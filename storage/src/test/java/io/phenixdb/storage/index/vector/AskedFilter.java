@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 /** A filter that is asked about many rows at once, with the share that is said to pass. */
-record AskedFilter(RowFilter filter, double share) implements BatchFilter {
+public record AskedFilter(RowFilter filter, double share) implements BatchFilter {
   @Override
   public int accepted(long[] rowIds, int count, int[] positions) {
     int accepted = 0;

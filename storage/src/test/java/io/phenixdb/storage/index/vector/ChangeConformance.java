@@ -53,7 +53,7 @@ interface ChangeConformance extends TestedIndex {
                 VectorMatches exact = index.nearest(query, 1, 100, RowFilter.ALL);
                 assertEquals(present, exact.rowIds()[0]);
                 VectorMatches among =
-                    index.nearestAmong(query, 1, new long[] {present}, 1, RowFilter.ALL);
+                    index.nearest(query, 1, 90, new ListedRows(new long[] {present}, 1e-4));
                 assertEquals(1, among.count());
               }
             }));

@@ -10,7 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class IndexUpkeepTest {
-  private final VectorStore store = new VectorStore(1, VectorMemory.HEAP);
+  private final VectorStore store = new VectorStore(1, Accelerators.NONE);
   private final List<Long> removed = new ArrayList<>();
   private final IndexUpkeep upkeep =
       new IndexUpkeep(

@@ -103,11 +103,6 @@ class SavedGraphTest {
     }
 
     @Override
-    public void allButCold() {
-      all();
-    }
-
-    @Override
     public void from(long tableId, long firstRowId) {
       asked.add("table " + tableId + " from " + firstRowId);
     }

@@ -1,0 +1,153 @@
+package io.phenixdb.storage.index.proximity;
+
+import io.phenixdb.storage.index.vector.HeldBackQueries;
+import io.phenixdb.storage.index.vector.RowSubset;
+import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.VectorMatches;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.function.DoubleUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses how a finished graph answers a search: by a walk, by a scan of the codes of a filter's
+ * rows, or not at all. Thread-safe.
+ */
+final class GraphSearcher {
+  /** A walk estimates every unlinked node, so it is not worth starting with more. */
+  static final int MAX_UNLINKED = 1 << 15;
+
+  /** The cost of an estimate in a scan, relative to one in a walk. */
+  private static final double SCAN_COST = 0.5;
+
+  /** A beam may be as wide as this, plus one in so many of all nodes. */
+  private static final int FREE_WIDTH = 128;
+
+  private static final int WIDTH_SHARE = 64;
+
+  /** A set of up to so many rows for each wanted one is ranked exactly. */
+  private static final int RANKED_PER_ROW = 4;
+
+  private static final int POOLED = 32;
+
+  private final Graph graph;
+  private final ReachCalibration calibration;
+
+  /** Idle searches, the latest first. Guarded by itself. */
+  private final Deque<GraphSearch> pool = new ArrayDeque<>();
+
+  GraphSearcher(Graph graph, ReachCalibration calibration) {
+    this.graph = graph;
+    this.calibration = calibration;
+  }
+
+  Graph graph() {
+    return graph;
+  }
+
+  ReachCalibration calibration() {
+    return calibration;
+  }
+
+  /** The effort of a walk that is expected to need a width, or null if there should be no walk. */
+  @Nullable Effort effort(int accuracyPercent, double width) {
+    if (!graph.hasLinks()
+        || (graph.hasCodes() && graph.unlinked() > MAX_UNLINKED)
+        || width > maxWidth()) {
+      return null;
+    }
+    return graph.options().searchEffort() > 0 ? Effort.PLAIN : calibration.effort(accuracyPercent);
+  }
+
+  private double maxWidth() {
+    return FREE_WIDTH
+        + graph.options().searchEffort()
+        + (double) graph.nodes().count() / WIDTH_SHARE;
+  }
+
+  /** See {@link ProximityIndex#nearest}. */
+  @Nullable VectorMatches nearest(
+      SearchGoal goal, int accuracyPercent, DoubleUnaryOperator treeCodes) {
+    int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
+    double width = wanted / goal.share();
+    Effort effort = effort(accuracyPercent, width);
+    double maxWidth = goal.asked() == null ? maxWidth() : Math.max(maxWidth(), goal.mostAsked());
+    RowSubset scanned = null;
+    if (goal.filter() instanceof RowSubset subset) {
+      if (subset.size() <= (graph.hasCodes() ? (long) RANKED_PER_ROW * wanted : RowSubset.FEW)) {
+        return null;
+      }
+      double scanCost = SCAN_COST * subset.size();
+      boolean beatsTree =
+          calibration.effort(accuracyPercent) != null
+              || subset.size() <= RowSubset.FEW
+              || scanCost * ReachCalibration.ESTIMATE_COST < treeCodes.applyAsDouble(width);
+      scanned = graph.hasCodes() && beatsTree ? subset : null;
+      maxWidth = effort == null ? 0 : Math.min(maxWidth, effort.widthFor(scanCost));
+    }
+    effort = width <= maxWidth ? effort : null;
+    return effort == null && scanned == null
+        ? null
+        : run(goal, new Plan(effort, maxWidth, scanned), RankedRows.slack(accuracyPercent));
+  }
+
+  /** A walk up to a width, and a scan if that finds too few rows. Either may be missing. */
+  private record Plan(@Nullable Effort effort, double maxWidth, @Nullable RowSubset scanned) {}
+
+  private @Nullable VectorMatches run(SearchGoal goal, Plan plan, double slack) {
+    GraphSearch search = take(goal.filter().series());
+    long estimatedBefore = search.estimated();
+    boolean found = collect(search, goal, plan);
+    int rankedBefore = search.ranked();
+    VectorMatches matches =
+        found && search.rank(goal, slack)
+            ? goal.nearest()
+                .drain(
+                    goal.ranking(),
+                    search.estimated() - estimatedBefore,
+                    search.ranked() - rankedBefore)
+            : null;
+    goal.nearest().clear();
+    synchronized (pool) {
+      if (pool.size() < POOLED) {
+        pool.addFirst(search);
+      }
+    }
+    return matches;
+  }
+
+  /** Walks and then scans, from where the series has got to. */
+  private boolean collect(GraphSearch search, SearchGoal goal, Plan plan) {
+    boolean begun = search.continues(goal.filter().series());
+    if (plan.effort != null && !begun) {
+      search.beginWalk(goal, Nodes.NONE);
+      begun = true;
+    }
+    if (plan.effort != null
+        && search.isWalking()
+        && search.collect(goal, plan.effort, graph.options().searchEffort(), plan.maxWidth)) {
+      return true;
+    } else if (plan.scanned == null) {
+      return false;
+    } else if (!begun || search.isWalking()) {
+      search.beginScan(goal, plan.scanned.toArray());
+    }
+    return search.collect(
+        goal, Effort.PLAIN, RANKED_PER_ROW * HeldBackQueries.K, NodeKey.MAX_NODES);
+  }
+
+  /** The search that continues a series, or else the one that is least likely to be resumed. */
+  private GraphSearch take(@Nullable Object series) {
+    synchronized (pool) {
+      for (Iterator<GraphSearch> idle = pool.iterator(); idle.hasNext(); ) {
+        GraphSearch search = idle.next();
+        if (search.continues(series) || !idle.hasNext()) {
+          idle.remove();
+          return search;
+        }
+      }
+    }
+    return new GraphSearch(graph);
+  }
+}

@@ -1,0 +1,42 @@
+package io.phenixdb.storage.index.vector;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a search is for.
+ *
+ * @param filter rows that may count
+ * @param asked what they must pass too, or null
+ * @param mostAsked rows about which {@code asked} may be asked
+ * @param nearest receives the rows
+ */
+public record SearchGoal(
+    Ranking ranking,
+    RowFilter filter,
+    @Nullable BatchFilter asked,
+    long mostAsked,
+    NearestRows nearest) {
+
+  /** Rows that are put to a filter in the time in which it is asked about one candidate. */
+  private static final int ROWS_FOR_ONE_ASKED = 32;
+
+  /** Candidates about which a filter is asked though there are few rows. */
+  private static final int MOST_ASKED = 500;
+
+  /** A search for k of an index's {@code size} rows, which asks a filter about its candidates. */
+  public static SearchGoal asking(
+      Ranking ranking, RowFilter filter, BatchFilter asked, int k, long size) {
+    return new SearchGoal(
+        ranking, filter, asked, MOST_ASKED + size / ROWS_FOR_ONE_ASKED, new NearestRows(k));
+  }
+
+  /** A search with a filter that has been put to all rows, or that accepts all. */
+  public static SearchGoal of(Ranking ranking, RowFilter filter, NearestRows nearest) {
+    return new SearchGoal(ranking, filter, null, 0, nearest);
+  }
+
+  /** About the share of all rows that counts, above 0. */
+  public double share() {
+    return asked == null ? filter.share() : asked.share();
+  }
+}
