@@ -12,6 +12,7 @@ import io.phenixdb.benchmarks.selective.SelectiveCommand;
 import io.phenixdb.benchmarks.series.SeriesCommand;
 import io.phenixdb.benchmarks.text.TextCommand;
 import io.phenixdb.benchmarks.time.TimeCommand;
+import io.phenixdb.benchmarks.vector.EmbeddingsCommand;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -36,6 +37,7 @@ public final class Main {
       case "adaptive" -> new AdaptiveCommand();
       case "arrow" -> new ArrowCommand();
       case "catalog" -> new CatalogCommand();
+      case "embeddings" -> new EmbeddingsCommand();
       case "forecast" -> new ForecastCommand();
       case "live" -> new LiveCommand();
       case "regress" -> new RegressCommand();

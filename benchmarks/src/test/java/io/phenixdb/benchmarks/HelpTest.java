@@ -19,6 +19,7 @@ class HelpTest {
       strings = {
         "adaptive",
         "catalog",
+        "embeddings",
         "forecast",
         "live",
         "regress",

@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.dataset;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.random.RandomGenerator;
 
 /**
  * Unit vectors that resemble text embeddings. Each mixes two of 1,000 topics in a latent space of
@@ -31,13 +32,17 @@ public final class TopicEmbeddings {
 
   /** Draws vectors; those of another seed have the same distribution. */
   public float[][] draw(int count, long seed) {
-    Random random = new Random(seed);
+    return draw(count, new Random(seed));
+  }
+
+  /** Draws vectors with a generator, which may be faster than {@link Random}. */
+  public float[][] draw(int count, RandomGenerator random) {
     float[][] vectors = new float[count][];
     Arrays.setAll(vectors, i -> draw(random));
     return vectors;
   }
 
-  private float[] draw(Random random) {
+  private float[] draw(RandomGenerator random) {
     float[] first = topics[random.nextInt(TOPICS)];
     float[] second = topics[random.nextInt(TOPICS)];
     double share = random.nextDouble() / 2;
@@ -69,7 +74,7 @@ public final class TopicEmbeddings {
     }
   }
 
-  private static float[] gaussian(Random random, int count, double scale) {
+  private static float[] gaussian(RandomGenerator random, int count, double scale) {
     float[] values = new float[count];
     for (int i = 0; i < count; i++) {
       values[i] = (float) (random.nextGaussian() * scale);
