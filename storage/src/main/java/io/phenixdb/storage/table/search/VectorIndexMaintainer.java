@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -210,8 +211,12 @@ final class VectorIndexMaintainer implements DerivedIndex {
     String description = new String(bytes, StandardCharsets.UTF_8);
     if (description.equals(VERSION_2 + kind)) {
       long limit = saved.readLong();
-      nextRowId = limit;
-      SavedEntries.read(saved, index.store(), versions, rows.standing(tableId, limit));
+      RowIdSet standing = rows.standing(tableId, limit);
+      // Not the limit itself: a replica may have yet to apply some rows before that.
+      LongSummaryStatistics rowIds = new LongSummaryStatistics();
+      standing.forEach(rowIds);
+      nextRowId = Math.max(0, rowIds.getMax()) + 1;
+      SavedEntries.read(saved, index.store(), versions, standing);
       index.restore(saved, () -> rows.from(tableId, limit));
     } else if (description.equals(kind)) {
       restoreVersion1(saved, rows);
