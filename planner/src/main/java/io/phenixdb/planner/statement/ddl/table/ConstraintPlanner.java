@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.TableConstraint;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
 import io.phenixdb.planner.syntax.Calls;
@@ -155,7 +156,9 @@ public final class ConstraintPlanner {
     TableDefinition table = draft.definition();
     SqlNode bare = DdlScope.overOneRow(condition, draft.name.name(), "a CHECK constraint");
     String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
-    DataType type = scope.queries().expression(bare, table, draft.name.name()).type();
+    Expression planned = scope.queries().expression(bare, table, draft.name.name());
+    GenerationPlanner.refuseSystemColumns(condition, table, planned, "a CHECK constraint");
+    DataType type = planned.type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
       throw StatementErrors.at(
           condition,

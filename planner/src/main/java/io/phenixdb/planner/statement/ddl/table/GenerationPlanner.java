@@ -58,6 +58,7 @@ public record GenerationPlanner(DdlScope scope) {
               .formatted(column.name(), column.type(), expression.type()),
           "write a CAST");
     }
+    refuseSystemColumns(place, table, expression, what(column));
     if (!Immutability.isImmutable(expression)) {
       throw invalid(
           place,
@@ -78,6 +79,15 @@ public record GenerationPlanner(DdlScope scope) {
         throw invalid(
             place, column, "it reads the generated column " + table.columns().get(other).name());
       }
+    }
+  }
+
+  /** Fails with 42P10 if an expression reads what a row has only once it is stored, like xmin. */
+  static void refuseSystemColumns(
+      SqlNode place, TableDefinition table, Expression expression, String what) {
+    if (ColumnPositions.of(expression).stream().anyMatch(read -> read >= table.columns().size())) {
+      throw StatementErrors.at(
+          place, SqlState.INVALID_COLUMN_REFERENCE, what + " cannot read a system column");
     }
   }
 
