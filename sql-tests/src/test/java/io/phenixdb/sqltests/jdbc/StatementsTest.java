@@ -372,7 +372,7 @@ class StatementsTest extends BothUrls {
       assertState("22023", () -> connection.setHoldability(99));
       assertState("22023", () -> statement.setMaxRows(-1));
       assertState("22023", () -> statement.setFetchSize(-1));
-      assertState("0A000", () -> connection.prepareCall("{call x(?)}").setInt("name", 1));
+      assertState("07009", () -> connection.prepareCall("{call x(?)}").setInt("name", 1));
       assertState("0A000", connection::createSQLXML);
       assertState("42P02", () -> statement.executeQuery("SELECT ?"));
     }
