@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The change feed of a database with shards. */
 @Tag("long")
@@ -183,5 +185,44 @@ class ShardedChangeFeedTest {
         return statements.length;
       }
     };
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void severalTablesAreReadTogetherWithTheirOldRows(boolean sharded) throws Exception {
+    try (Connection connection = open(true)) {
+      Answers.run(
+          connection, CREATE, "CREATE TABLE u (s TEXT, a INT[])", "CREATE TABLE other (n INT)");
+      if (sharded) {
+        Answers.run(connection, ADD, DISTRIBUTE);
+      }
+      Answers.run(
+          connection,
+          "BEGIN",
+          FILL,
+          "INSERT INTO u VALUES (NULL, ARRAY[1, 2])",
+          "INSERT INTO other VALUES (1)",
+          "COMMIT");
+      String first = position(connection);
+      Answers.run(connection, "UPDATE t SET n = 0 WHERE id = 7", "DELETE FROM u");
+      assertEquals("INSERT 51;", summary(connection, "ARRAY['t', 'u', 't'], MAX_ROWS => 1"));
+      assertEquals(
+          List.of("UPDATE t 7 0 | ", "DELETE u {1,2} | "),
+          Answers.rows(
+              connection,
+              "SELECT concat_ws(' ', change, table_name, old_row ->> 'n', new_row ->> 'n', old_row ->> 's', old_row ->> 'a') FROM TABLE(CHANGES(ARRAY['u', 't'], AFTER => "
+                  + first
+                  + ")) ORDER BY commit_id"));
+      assertEquals(
+          "0A000",
+          assertThrows(SQLException.class, () -> summary(connection, "ARRAY['t'], CONSUMER => 'c'"))
+              .getSQLState());
+      Answers.run(
+          connection, "CREATE ROLE reader", "GRANT SELECT ON t TO reader", "SET ROLE reader");
+      assertEquals(
+          "42501",
+          assertThrows(SQLException.class, () -> summary(connection, "ARRAY['t', 'u']"))
+              .getSQLState());
+    }
   }
 }

@@ -87,6 +87,21 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
       }
 
       @Override
+      public List<Part> readAllAfter(List<Long> tableIds, long timestamp) {
+        if (tableIds.size() == 1) {
+          return readAfter(tableIds.getFirst(), timestamp);
+        }
+        try {
+          return ask(feed -> feed.readAllAfter(tableIds, timestamp));
+        } catch (DatabaseException e) {
+          if (e.state() != SqlState.FEATURE_NOT_SUPPORTED) {
+            throw e;
+          }
+          return FeedSources.readEachAfter(this, tableIds, timestamp);
+        }
+      }
+
+      @Override
       public long completeAfter() {
         return ask(Feed::completeAfter);
       }

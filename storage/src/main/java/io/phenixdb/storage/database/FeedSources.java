@@ -4,7 +4,9 @@ import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** Where {@link ShardFeeds} finds the change feed of each shard. Thread-safe. */
 interface FeedSources {
@@ -26,7 +28,28 @@ interface FeedSources {
   /** How often a waiting reader asks for that. */
   Duration pollInterval();
 
-  /** One shard's part of a commit. */
+  /** Whether more commits may follow a portion. */
+  static boolean isFull(List<Part> portion) {
+    return portion.stream().mapToLong(Part::rows).sum() >= PORTION_ROWS;
+  }
+
+  /** As {@link Feed#readAllAfter}, for a node whose release reads one table at a time. */
+  static List<Part> readEachAfter(Feed feed, List<Long> tableIds, long timestamp) {
+    List<List<Part>> portions = tableIds.stream().map(id -> feed.readAfter(id, timestamp)).toList();
+    long end =
+        portions.stream()
+            .filter(FeedSources::isFull)
+            .mapToLong(portion -> portion.getLast().timestamp())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return portions.stream()
+        .flatMap(List::stream)
+        .filter(part -> part.timestamp() <= end)
+        .sorted(Comparator.comparingLong(Part::timestamp))
+        .toList();
+  }
+
+  /** What a commit has changed in one table on one shard. */
   record Part(long timestamp, TableChanges changes) {
     long rows() {
       return MovedRows.count(changes.removed()) + MovedRows.count(changes.added());
@@ -39,6 +62,10 @@ interface FeedSources {
     @MethodId(-1160987473)
     List<Part> readAfter(long tableId, long timestamp);
 
+    /** The next portion of the commits of several tables. It ends with a whole commit. */
+    @MethodId(2201)
+    List<Part> readAllAfter(List<Long> tableIds, long timestamp);
+
     /** A timestamp after which it has every commit. */
     @MethodId(746734644)
     long completeAfter();
@@ -48,11 +75,16 @@ interface FeedSources {
   record LocalFeed(JournalFeeder feeder) implements Feed {
     @Override
     public List<Part> readAfter(long tableId, long after) {
+      return readAllAfter(List.of(tableId), after);
+    }
+
+    @Override
+    public List<Part> readAllAfter(List<Long> tableIds, long after) {
       return feeder.readFeed(feed -> {
         List<Part> parts = new ArrayList<>();
         long[] rows = {0};
         feed.readAfter(
-            tableId,
+            Set.copyOf(tableIds),
             after,
             () -> rows[0] >= PORTION_ROWS,
             (_, timestamp, changes) -> {

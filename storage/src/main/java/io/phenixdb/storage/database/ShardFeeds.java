@@ -13,7 +13,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -30,25 +32,26 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
   /** As a timestamp, this is in January 1970. */
   private static final long MAX_LOG_INDEX = 1L << 48;
 
-  /** One shard's commits of a table, read ahead in portions. */
+  /** One shard's commits of some tables, read ahead in portions. */
   private static final class Cursor {
     private final Feed feed;
-    private final long tableId;
+    private final List<Long> tableIds;
     private final Deque<Part> parts = new ArrayDeque<>();
     private long position;
     private boolean more = true;
 
-    Cursor(Feed feed, long tableId, long after) {
+    Cursor(Feed feed, List<Long> tableIds, long after) {
       this.feed = feed;
-      this.tableId = tableId;
+      this.tableIds = tableIds;
       this.position = after;
     }
 
     /** The timestamp of the next commit, or {@code Long.MAX_VALUE} at the end. */
     long peek() {
       if (parts.isEmpty() && more) {
-        parts.addAll(feed.readAfter(tableId, position));
-        more = parts.stream().mapToLong(Part::rows).sum() >= FeedSources.PORTION_ROWS;
+        List<Part> portion = feed.readAllAfter(tableIds, position);
+        parts.addAll(portion);
+        more = FeedSources.isFull(portion);
         position = more ? parts.getLast().timestamp() : position;
       }
       return parts.isEmpty() ? Long.MAX_VALUE : parts.getFirst().timestamp();
@@ -59,7 +62,9 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
   void changes(FeedRequest request, ChangeConsumer consumer) {
     long horizon = sources.horizon();
     Sharding sharding = first.catalog().sharding();
-    int lastShard = sharding.isPartitioned(request.tableId()) ? sharding.map().count() : 0;
+    List<Long> all = List.copyOf(request.tableIds());
+    List<Long> partitioned = all.stream().filter(sharding::isPartitioned).toList();
+    int lastShard = partitioned.isEmpty() ? 0 : sharding.map().count();
     List<Feed> holders =
         IntStream.rangeClosed(0, lastShard)
             .mapToObj(shard -> sources.feed(shard, horizon))
@@ -70,22 +75,29 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
         Math.min(request.sinceMillis(), CommitTimestamp.millis(Long.MAX_VALUE))
             << CommitTimestamp.COUNTER_BITS;
     List<Cursor> cursors =
-        holders.stream()
-            .map(feed -> new Cursor(feed, request.tableId(), Math.max(position, since - 1)))
+        IntStream.rangeClosed(0, lastShard)
+            .mapToObj(shard ->
+                new Cursor(
+                    holders.get(shard),
+                    shard == 0 ? all : partitioned,
+                    Math.max(position, since - 1)))
             .toList();
     while (!request.enough().getAsBoolean()) {
       long timestamp = cursors.stream().mapToLong(Cursor::peek).min().orElseThrow();
       if (timestamp > horizon) {
         break;
       }
-      List<TableChanges> parts = new ArrayList<>();
+      Map<Long, List<TableChanges>> byTable = new TreeMap<>();
       for (Cursor cursor : cursors) {
-        if (cursor.peek() == timestamp) {
-          parts.add(cursor.parts.remove().changes());
+        while (!cursor.parts.isEmpty() && cursor.peek() == timestamp) {
+          TableChanges part = cursor.parts.remove().changes();
+          byTable.computeIfAbsent(part.tableId(), _ -> new ArrayList<>()).add(part);
         }
       }
-      if (!MovedRows.areOnlyChange(parts)) {
-        consumer.commit(timestamp, timestamp, merged(parts));
+      for (List<TableChanges> parts : byTable.values()) {
+        if (!MovedRows.areOnlyChange(parts)) {
+          consumer.commit(timestamp, timestamp, merged(parts));
+        }
       }
     }
     requireKept(position, horizon, holders); // Retention may have overtaken the cursors.

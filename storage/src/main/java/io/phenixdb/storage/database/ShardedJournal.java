@@ -27,7 +27,7 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds 
     }
 
     first.changes(request, consumer);
-    if (catalog.get().sharding().isPartitioned(request.tableId())) {
+    if (request.tableIds().stream().anyMatch(catalog.get().sharding()::isPartitioned)) {
       throw new DatabaseException(
           SqlState.SERIALIZATION_FAILURE,
           "the table was distributed while its changes were read; run the transaction again");

@@ -39,7 +39,7 @@ public interface EventJournal {
   }
 
   /**
-   * Gives some of those commits to the consumer.
+   * Gives some commits of some tables to the consumer, with one call for each changed table.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 55000 also when the commit to go on behind
    *     is not in the feed: changes could be missing

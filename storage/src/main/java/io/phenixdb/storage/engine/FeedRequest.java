@@ -1,5 +1,6 @@
 package io.phenixdb.storage.engine;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -11,4 +12,10 @@ import java.util.function.BooleanSupplier;
  * @param enough asked behind each commit that is told: whether no more are wanted
  */
 public record FeedRequest(
-    long tableId, long sinceMillis, long afterIndex, boolean kept, BooleanSupplier enough) {}
+    Set<Long> tableIds, long sinceMillis, long afterIndex, boolean kept, BooleanSupplier enough) {
+  /** A request for one table. */
+  public FeedRequest(
+      long tableId, long sinceMillis, long afterIndex, boolean kept, BooleanSupplier enough) {
+    this(Set.of(tableId), sinceMillis, afterIndex, kept, enough);
+  }
+}

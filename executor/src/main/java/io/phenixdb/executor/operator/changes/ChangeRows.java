@@ -1,8 +1,10 @@
 package io.phenixdb.executor.operator.changes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -10,13 +12,12 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * no longer are left out, those that it had not yet are NULL. Confined to one thread.
  */
 final class ChangeRows {
-  private static final String INSERT = "INSERT";
-  private static final String UPDATE = "UPDATE";
-  private static final String DELETE = "DELETE";
+
   private static final int COUNTER_BITS = 20;
 
   private final TableDefinition table;
+  private final boolean asJson;
+  private final TextOutput output;
   private final ExecutionContext context;
   private final ColumnBuilder change = new ColumnBuilder(DataType.VARCHAR);
   private final ColumnBuilder committedAt = new ColumnBuilder(DataType.TIMESTAMP);
@@ -39,110 +40,89 @@ final class ChangeRows {
   private final List<ColumnBuilder> values = new ArrayList<>();
   private int count;
 
-  /** The table whose changes are being added: the result's, or one that inherits it. */
-  private TableDefinition source;
-
-  ChangeRows(TableDefinition table, ExecutionContext context) {
+  ChangeRows(TableDefinition table, boolean asJson, ExecutionContext context) {
     this.table = table;
-    this.source = table;
+    this.asJson = asJson;
     this.context = context;
-    for (ColumnDefinition column : table.columns()) {
-      values.add(new ColumnBuilder(column.type()));
+    this.output = TextOutput.postgres(context.zone());
+    List<DataType> types =
+        asJson
+            ? List.of(DataType.VARCHAR, DataType.VARCHAR, DataType.JSON, DataType.JSON)
+            : table.columns().stream().map(ColumnDefinition::type).toList();
+    types.forEach(type -> values.add(new ColumnBuilder(type)));
+  }
+
+  /** One change. At least one of its rows is present. */
+  private record Pair(@Nullable ChangedRow before, @Nullable ChangedRow after) {
+    String kind() {
+      return before == null ? "INSERT" : after == null ? "DELETE" : "UPDATE";
     }
   }
 
-  void add(TableDefinition changed, long logIndex, long timestamp, TableChanges changes) {
-    source = changed;
-    KeyDefinition key = source.primaryKey();
-    Set<List<Object>> removed = keys(key, changes.removed());
-    Set<List<Object>> added = keys(key, changes.added());
-    for (ChangedRows batch : changes.removed()) {
-      append(logIndex, timestamp, batch, key, added, null, DELETE);
-    }
-    for (ChangedRows batch : changes.added()) {
-      append(logIndex, timestamp, batch, key, removed, UPDATE, INSERT);
-    }
-  }
-
-  private Set<List<Object>> keys(@Nullable KeyDefinition key, List<ChangedRows> batches) {
-    Set<List<Object>> keys = new HashSet<>();
-    if (key != null) {
-      for (ChangedRows batch : batches) {
-        @Nullable ColumnVector[] columns = columns(batch);
-        for (int row = 0; row < batch.rows().size(); row++) {
-          keys.add(key(key, columns, row));
-        }
-      }
-    }
-    return keys;
-  }
-
-  private static List<Object> key(KeyDefinition key, @Nullable ColumnVector[] columns, int row) {
-    List<Object> values = new ArrayList<>();
-    for (int ordinal : key.columns()) {
-      ColumnVector column = columns[ordinal];
-      Object value = column == null ? null : BoxedValues.get(column, row);
-      values.add(
-          value == null ? "" : value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
-    }
-    return values;
-  }
-
-  /** The columns of a batch by their ordinal in the table of today, null where it has none. */
-  private @Nullable ColumnVector[] columns(ChangedRows batch) {
-    @Nullable ColumnVector[] columns = new @Nullable ColumnVector[source.columns().size()];
-    for (int i = 0; i < columns.length; i++) {
-      ColumnDefinition wanted = source.columns().get(i);
-      for (int j = 0; j < batch.columnIds().length; j++) {
-        ColumnVector column = batch.rows().column(j);
-        if (batch.columnIds()[j] == wanted.id()
-            && column.type().layout() == wanted.type().layout()) {
-          columns[i] = column;
-        }
-      }
-    }
-    return columns;
-  }
-
-  /**
-   * Appends rows.
-   *
-   * @param others keys of the commit's rows on the other side
-   * @param paired what a row with its key among them is, or null to leave it out
-   */
-  private void append(
-      long logIndex,
-      long timestamp,
-      ChangedRows batch,
-      @Nullable KeyDefinition key,
-      Set<List<Object>> others,
-      @Nullable String paired,
-      String single) {
-    @Nullable ColumnVector[] columns = columns(batch);
-    int[] ordinals = IntStream.range(0, values.size()).map(this::ordinalInSource).toArray();
+  void add(TableDefinition source, long logIndex, long timestamp, TableChanges changes) {
     long micros = DateTimes.toLocal((timestamp >> COUNTER_BITS) * 1_000, context.zone());
-    for (int row = 0; row < batch.rows().size(); row++) {
-      boolean isPaired = key != null && others.contains(key(key, columns, row));
-      String kind = isPaired ? paired : single;
-      if (kind == null) {
-        continue;
-      }
-      change.appendString(kind);
+    Consumer<Pair> appendValues =
+        asJson ? pair -> appendJson(source, pair) : columnAppender(source);
+    for (Pair pair : pairs(source, changes)) {
+      change.appendString(pair.kind());
       committedAt.appendLong(micros);
       commitId.appendLong(logIndex);
-      for (int i = 0; i < ordinals.length; i++) {
-        ColumnVector column = ordinals[i] < 0 ? null : columns[ordinals[i]];
-        if (column == null) {
-          values.get(i).appendNull();
-        } else {
-          values.get(i).appendFrom(column, row);
-        }
-      }
+      appendValues.accept(pair);
       count++;
     }
   }
 
-  private int ordinalInSource(int ordinal) {
+  /** The deletes, and then the updates and inserts. */
+  private static List<Pair> pairs(TableDefinition source, TableChanges changes) {
+    KeyDefinition key = source.primaryKey();
+    List<Pair> pairs = new ArrayList<>();
+    Map<List<Object>, ChangedRow> removed = new LinkedHashMap<>();
+    for (ChangedRow row : ChangedRow.of(source, changes.removed())) {
+      // Rows from before the key was added may have equal keys.
+      if (key == null || removed.putIfAbsent(row.key(key), row) != null) {
+        pairs.add(new Pair(row, null));
+      }
+    }
+    List<Pair> added = new ArrayList<>();
+    for (ChangedRow row : ChangedRow.of(source, changes.added())) {
+      added.add(new Pair(key == null ? null : removed.remove(row.key(key)), row));
+    }
+    removed.values().forEach(row -> pairs.add(new Pair(row, null)));
+    pairs.addAll(added);
+    return pairs;
+  }
+
+  private void appendJson(TableDefinition source, Pair pair) {
+    values.get(0).appendString(source.name().schema());
+    values.get(1).appendString(source.name().name());
+    appendJson(source, pair.before(), values.get(2));
+    appendJson(source, pair.after(), values.get(3));
+  }
+
+  private void appendJson(TableDefinition source, @Nullable ChangedRow row, ColumnBuilder to) {
+    if (row == null) {
+      to.appendNull();
+    } else {
+      to.appendString(row.json(source, output));
+    }
+  }
+
+  private Consumer<Pair> columnAppender(TableDefinition source) {
+    int[] ordinals = IntStream.range(0, values.size()).map(i -> ordinalIn(source, i)).toArray();
+    return pair -> {
+      ChangedRow row = requireNonNull(pair.after() == null ? pair.before() : pair.after());
+      for (int i = 0; i < ordinals.length; i++) {
+        ColumnVector column = ordinals[i] < 0 ? null : row.columns()[ordinals[i]];
+        if (column == null) {
+          values.get(i).appendNull();
+        } else {
+          values.get(i).appendFrom(column, row.index());
+        }
+      }
+    };
+  }
+
+  private int ordinalIn(TableDefinition source, int ordinal) {
     if (source.id() == table.id()) {
       return ordinal;
     }

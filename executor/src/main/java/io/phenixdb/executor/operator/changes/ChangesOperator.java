@@ -1,5 +1,7 @@
 package io.phenixdb.executor.operator.changes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
@@ -12,10 +14,12 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** CHANGES: what commits have done to a table, oldest first; it may wait for the first of them. */
+/** CHANGES: what commits have done to tables, oldest first; it may wait for the first of them. */
 public final class ChangesOperator implements Operator {
   private static final long MICROS_PER_MILLI = 1_000;
 
@@ -23,19 +27,21 @@ public final class ChangesOperator implements Operator {
   private static final long LONGEST_SLEEP_NANOS = 50_000_000;
 
   private final PhysicalPlan.Changes plan;
-  private final List<TableDefinition> tables;
+  private final Map<Long, TableDefinition> tables;
   private final List<Evaluator> arguments;
 
   /** An operator with the evaluators of its plan's arguments. */
   public ChangesOperator(PhysicalPlan.Changes plan, List<Evaluator> arguments) {
     this.plan = plan;
-    this.tables = Stream.concat(Stream.of(plan.table()), plan.descendants().stream()).toList();
+    this.tables =
+        Stream.concat(Stream.of(plan.table()), plan.others().stream())
+            .collect(Collectors.toMap(TableDefinition::id, table -> table));
     this.arguments = List.copyOf(arguments);
   }
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    ChangeRows rows = new ChangeRows(plan.table(), context);
+    ChangeRows rows = new ChangeRows(plan.table(), plan.asJson(), context);
     if (arguments.get(0).value(context) instanceof Long since
         && arguments.get(1).value(context) instanceof Long after
         && arguments.get(2).value(context) instanceof Long waitMicros
@@ -48,7 +54,7 @@ public final class ChangesOperator implements Operator {
           Math.max(0, Math.ceilDiv(DateTimes.toUtc(since, context.zone()), MICROS_PER_MILLI));
       FeedRequest request =
           new FeedRequest(
-              plan.table().id(),
+              tables.keySet(),
               sinceMillis,
               after,
               plan.ofConsumer(),
@@ -56,30 +62,27 @@ public final class ChangesOperator implements Operator {
                 context.checkCancelled();
                 return rows.count() >= enough;
               });
-      read(request, enough, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
+      read(request, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
     }
     return new Slices(rows.build(), null);
   }
 
   private void read(
-      FeedRequest request, long enough, long waitNanos, ChangeRows rows, ExecutionContext context) {
+      FeedRequest request, long waitNanos, ChangeRows rows, ExecutionContext context) {
     EventJournal journal = context.systemTables().journal();
     long start = System.nanoTime();
     long left;
     do {
-      long seen = journal.lastChange(request.tableId());
-      long seenBelow = lastChangeOfDescendants(journal);
-      if (tables.size() == 1) {
-        journal.changes(
-            request,
-            (commit, timestamp, changes) -> rows.add(plan.table(), commit, timestamp, changes));
-      } else {
-        new MergedChanges(journal, request, enough).read(tables, rows);
-      }
+      long seen = journal.lastChange(plan.table().id());
+      long seenOfOthers = waitNanos <= 0 ? 0 : lastChangeOfOthers(journal);
+      journal.changes(
+          request,
+          (commit, timestamp, changes) ->
+              rows.add(requireNonNull(tables.get(changes.tableId())), commit, timestamp, changes));
       left = rows.count() > 0 ? 0 : waitNanos - (System.nanoTime() - start);
       while (left > 0
-          && lastChangeOfDescendants(journal) == seenBelow
-          && !journal.awaitChange(request.tableId(), seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
+          && lastChangeOfOthers(journal) == seenOfOthers
+          && !journal.awaitChange(plan.table().id(), seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
         context.checkCancelled();
         left = waitNanos - (System.nanoTime() - start);
       }
@@ -87,7 +90,7 @@ public final class ChangesOperator implements Operator {
   }
 
   /** A number that changes with each commit to one of them. */
-  private long lastChangeOfDescendants(EventJournal journal) {
-    return plan.descendants().stream().mapToLong(table -> journal.lastChange(table.id())).sum();
+  private long lastChangeOfOthers(EventJournal journal) {
+    return plan.others().stream().mapToLong(table -> journal.lastChange(table.id())).sum();
   }
 }

@@ -460,7 +460,8 @@ public sealed interface PhysicalPlan
    * What commits have done to a table, oldest first: change, moment, commit, then the table's
    * columns.
    *
-   * @param descendants whose changes are included; this operator never runs on another node
+   * @param others whose changes are included; this operator never runs on another node
+   * @param asJson whether the table's name and its old and new row take the place of the columns
    * @param arguments the same for all rows: the timestamp of the session's zone from which on; the
    *     commit behind which; the interval to wait for the first change; how many rows are enough
    * @param ofConsumer whether that commit is the position of a consumer
@@ -468,7 +469,8 @@ public sealed interface PhysicalPlan
   @WireName("Changes")
   record Changes(
       TableDefinition table,
-      @NotSent List<TableDefinition> descendants,
+      @NotSent List<TableDefinition> others,
+      @NotSent boolean asJson,
       List<Expression> arguments,
       boolean ofConsumer,
       List<PlanColumn> columns,

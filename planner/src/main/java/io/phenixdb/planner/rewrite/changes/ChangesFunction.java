@@ -15,23 +15,33 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
  * io.phenixdb.planner.plan.physical.PhysicalPlan.Changes}. Immutable.
  */
 final class ChangesFunction extends TableOperator {
-  private final TableDefinition table;
-  private final List<TableDefinition> descendants;
+  private final List<TableDefinition> tables;
+  private final boolean asJson;
   private final boolean ofConsumer;
 
-  ChangesFunction(TableDefinition table, List<TableDefinition> descendants, boolean ofConsumer) {
-    super("CHANGES(" + table.name() + (descendants.isEmpty() ? ")" : " *)"));
-    this.descendants = descendants;
-    this.table = table;
+  ChangesFunction(List<TableDefinition> tables, boolean asJson, boolean ofConsumer) {
+    super(
+        "CHANGES("
+            + (asJson
+                ? tables.stream().map(TableDefinition::name).toList()
+                : tables.getFirst().name() + (tables.size() == 1 ? "" : " *"))
+            + ")");
+    this.tables = List.copyOf(tables);
+    this.asJson = asJson;
     this.ofConsumer = ofConsumer;
   }
 
   TableDefinition table() {
-    return table;
+    return tables.getFirst();
   }
 
-  List<TableDefinition> descendants() {
-    return descendants;
+  List<TableDefinition> others() {
+    return tables.subList(1, tables.size());
+  }
+
+  /** Whether the rows are JSON objects, so that the tables need no common columns. */
+  boolean isJson() {
+    return asJson;
   }
 
   boolean isOfConsumer() {
@@ -44,7 +54,14 @@ final class ChangesFunction extends TableOperator {
     builder.add("change", types.of(DataType.VARCHAR, false));
     builder.add("committed_at", types.of(DataType.TIMESTAMP, false));
     builder.add("commit_id", types.of(DataType.BIGINT, false));
-    for (ColumnDefinition column : table.columns()) {
+    if (asJson) {
+      builder.add("schema_name", types.of(DataType.VARCHAR, false));
+      builder.add("table_name", types.of(DataType.VARCHAR, false));
+      builder.add("old_row", types.of(DataType.JSON, true));
+      builder.add("new_row", types.of(DataType.JSON, true));
+      return builder.build();
+    }
+    for (ColumnDefinition column : table().columns()) {
       builder.add(column.name(), types.of(column.type(), true));
     }
     // A table may have a column of one of these names; it gets a number behind it.

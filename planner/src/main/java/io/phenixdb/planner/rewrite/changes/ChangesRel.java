@@ -38,8 +38,7 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer)
-        .item("table", function.table().name())
-        .item("descendants", function.descendants().size())
+        .item("function", function.getName())
         .item("operands", operands);
   }
 
@@ -47,7 +46,8 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
   public PhysicalPlan lower(PlanLowering lowering) {
     return new PhysicalPlan.Changes(
         function.table(),
-        function.descendants(),
+        function.others(),
+        function.isJson(),
         operands.stream().map(lowering::expression).toList(),
         function.isOfConsumer(),
         lowering.columns(getRowType()),

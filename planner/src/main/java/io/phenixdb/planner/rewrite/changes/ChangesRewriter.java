@@ -19,6 +19,7 @@ import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -67,26 +68,24 @@ public final class ChangesRewriter {
     if (call.operandCount() < 1) {
       throw wrong(call);
     }
-    if (!(call.operand(0) instanceof SqlCharStringLiteral literal)) {
-      throw StatementErrors.at(
-          call,
-          SqlState.INVALID_ARGUMENT,
-          "CHANGES takes the name of a table as a string literal",
-          "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
+    boolean several = call.operand(0).getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR;
+    List<SqlNode> listed =
+        several ? call.<SqlCall>operand(0).getOperandList() : List.of(call.<SqlNode>operand(0));
+    if (listed.isEmpty()) {
+      throw wrong(call);
     }
-    String text = Objects.requireNonNull(literal.getValueAs(String.class));
-    SqlIdentifier name = new SqlIdentifier(Identifiers.parts(text), literal.getParserPosition());
-    TableDefinition table = names.allStored(name, "tell its changes");
-    new AccessCheck(context).require(Privilege.SELECT, table);
-    if (RowConditions.of(context, table) != null) {
-      throw StatementErrors.unsupported(
-          call,
-          "the changes of a table under row level security are not supported",
-          "read them as its owner");
-    }
+    List<TableDefinition> named =
+        listed.stream().map(each -> readable(tableName(each, call), names, context)).toList();
     Map<String, SqlNode> given = arguments(call);
     SqlNode consumer = given.get(CONSUMER);
+    if (consumer != null && several) {
+      throw StatementErrors.unsupported(
+          call,
+          "a consumer of several tables is not supported",
+          "store the last commit_id, and pass it as AFTER");
+    }
     if (consumer != null) {
+      SqlIdentifier name = tableName(listed.getFirst(), call);
       given.put("AFTER", Consumers.of(name, context).position(consumer));
     }
     given.computeIfPresent("WAIT", (key, wait) -> TimeBucketCalls.interval(wait));
@@ -96,12 +95,50 @@ public final class ChangesRewriter {
             typed(given.get("AFTER"), number(0), DataType.BIGINT),
             typed(given.get("WAIT"), text("0 seconds"), DataType.INTERVAL_MICROS),
             typed(given.get("MAX_ROWS"), number(Long.MAX_VALUE), DataType.BIGINT));
-    List<TableDefinition> descendants =
-        includesChildren(given.get("CHILDREN"))
-            ? new Inheritance(context.catalog()).descendants(table)
-            : List.of();
-    return new ChangesFunction(table, descendants, consumer != null)
+    Map<Long, TableDefinition> tables = new LinkedHashMap<>();
+    for (TableDefinition table : named) {
+      tables.put(table.id(), table);
+      if (includesChildren(given.get("CHILDREN"))) {
+        for (TableDefinition child : new Inheritance(context.catalog()).descendants(table)) {
+          if (several) {
+            requireReadable(child, call, context); // Its own columns are returned, too.
+          }
+          tables.put(child.id(), child);
+        }
+      }
+    }
+    return new ChangesFunction(List.copyOf(tables.values()), several, consumer != null)
         .table(call.getParserPosition(), operands);
+  }
+
+  private static SqlIdentifier tableName(SqlNode argument, SqlCall call) {
+    if (!(argument instanceof SqlCharStringLiteral literal)) {
+      throw StatementErrors.at(
+          call,
+          SqlState.INVALID_ARGUMENT,
+          "CHANGES takes the name of a table as a string literal",
+          "write CHANGES('table', SINCE => TIMESTAMP '2026-01-31 12:00:00')");
+    }
+    String text = Objects.requireNonNull(literal.getValueAs(String.class));
+    return new SqlIdentifier(Identifiers.parts(text), literal.getParserPosition());
+  }
+
+  private static TableDefinition readable(
+      SqlIdentifier name, CatalogNames names, PlanningContext context) {
+    TableDefinition table = names.allStored(name, "tell its changes");
+    requireReadable(table, name, context);
+    return table;
+  }
+
+  private static void requireReadable(
+      TableDefinition table, SqlNode place, PlanningContext context) {
+    new AccessCheck(context).require(Privilege.SELECT, table);
+    if (RowConditions.of(context, table) != null) {
+      throw StatementErrors.unsupported(
+          place,
+          "the changes of a table under row level security are not supported",
+          "read them as its owner");
+    }
   }
 
   private static boolean includesChildren(@Nullable SqlNode argument) {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
@@ -212,7 +213,7 @@ public final class ChangeFeed implements AutoCloseable {
   }
 
   /**
-   * Gives the commits that a request asks for to the consumer, with their changes of its table.
+   * Gives the commits that a request asks for to the consumer, with their changes of its tables.
    *
    * @param fromTimestamp stands for the request's moment
    */
@@ -224,22 +225,24 @@ public final class ChangeFeed implements AutoCloseable {
       readAsWritten(request, fromTimestamp, false, consumer);
       return;
     }
-    TreeMap<Long, Runnable> commits = new TreeMap<>();
+    TreeMap<Long, Map<Long, Runnable>> commits = new TreeMap<>();
     readAsWritten(
         request,
         fromTimestamp,
         false,
         (index, timestamp, changes) ->
-            commits.put(index, () -> consumer.commit(index, timestamp, changes)));
+            commits
+                .computeIfAbsent(index, _ -> new TreeMap<>())
+                .put(changes.tableId(), () -> consumer.commit(index, timestamp, changes)));
     commits.values().stream()
         .takeWhile(next -> !request.enough().getAsBoolean())
-        .forEach(Runnable::run);
+        .forEach(tables -> tables.values().forEach(Runnable::run));
   }
 
-  /** Gives a table's commits after a timestamp to the consumer, until it has enough. */
+  /** Gives the commits of some tables after a timestamp to the consumer, until it has enough. */
   public void readAfter(
-      long tableId, long timestamp, BooleanSupplier enough, ChangeConsumer consumer) {
-    FeedRequest request = new FeedRequest(tableId, 0, 0, false, enough);
+      Set<Long> tableIds, long timestamp, BooleanSupplier enough, ChangeConsumer consumer) {
+    FeedRequest request = new FeedRequest(tableIds, 0, 0, false, enough);
     if (unordered) {
       read(request, timestamp + 1, consumer);
     } else {
@@ -277,7 +280,7 @@ public final class ChangeFeed implements AutoCloseable {
         }
         if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
           ByteReader content = pieces.content();
-          var unused = FeedContent.read(content);
+          var unused = new FeedContent().read(content);
           completeAfter = content.remaining() == 0 ? timestamp : content.getLong();
         }
         return completeAfter == null;
@@ -309,6 +312,7 @@ public final class ChangeFeed implements AutoCloseable {
     Map.Entry<Long, JournalQueue.Place> mark =
         unordered ? null : known.floorEntry(seeksByTime ? fromTimestamp - 1 : request.afterIndex());
     long[] unmarkedBytes = {0};
+    FeedContent decoder = new FeedContent();
     queue.readFrom(
         mark == null ? JournalQueue.Place.START : mark.getValue(),
         (place, in) -> {
@@ -332,8 +336,8 @@ public final class ChangeFeed implements AutoCloseable {
             pieces.begin(index);
           }
           if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
-            for (TableChanges table : FeedContent.read(pieces.content())) {
-              if (table.tableId() == request.tableId()) {
+            for (TableChanges table : decoder.read(pieces.content())) {
+              if (request.tableIds().contains(table.tableId())) {
                 consumer.commit(index, timestamp, table);
               }
             }

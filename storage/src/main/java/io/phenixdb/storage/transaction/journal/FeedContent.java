@@ -10,13 +10,16 @@ import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Decodes the tables of a commit in the {@link ChangeFeed}. Stateless. */
+/** Decodes the tables of a commit in the {@link ChangeFeed}. Confined to one thread. */
 final class FeedContent {
-  private FeedContent() {}
+  /** By their JSON, which costs more to parse than a row. */
+  private final Map<String, DataType> types = new HashMap<>();
 
-  static List<TableChanges> read(ByteReader in) {
+  List<TableChanges> read(ByteReader in) {
     List<TableChanges> tables = new ArrayList<>();
     int count = in.getCount(3);
     for (int i = 0; i < count; i++) {
@@ -27,7 +30,7 @@ final class FeedContent {
     return tables;
   }
 
-  private static List<ChangedRows> readBatches(ByteReader in) {
+  private List<ChangedRows> readBatches(ByteReader in) {
     List<ChangedRows> batches = new ArrayList<>();
     int count = in.getCount(2);
     for (int i = 0; i < count; i++) {
@@ -37,15 +40,16 @@ final class FeedContent {
       ColumnVector[] columns = new ColumnVector[width];
       for (int column = 0; column < width; column++) {
         ids[column] = (int) in.getVarLong();
-        DataType type =
-            RecordJson.fromJson(
-                JsonText.read(in.getString(), "the change feed"),
-                DataType.class,
-                "the change feed");
+        DataType type = types.computeIfAbsent(in.getString(), FeedContent::parseType);
         columns[column] = ColumnCodec.read(type, rows, in);
       }
       batches.add(new ChangedRows(ids, Batch.of(rows, columns)));
     }
     return batches;
+  }
+
+  private static DataType parseType(String json) {
+    return RecordJson.fromJson(
+        JsonText.read(json, "the change feed"), DataType.class, "the change feed");
   }
 }
