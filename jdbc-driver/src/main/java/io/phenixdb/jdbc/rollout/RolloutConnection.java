@@ -84,6 +84,9 @@ final class RolloutConnection implements InvocationHandler {
         if (call.argument(0) == RolloutMXBean.class) {
           return call.name().equals("unwrap") ? rollout : true;
         }
+        if (call.name().equals("unwrap")) {
+          router.pin();
+        }
         return call.on(router.primaryConnection());
       }
       default -> {
@@ -111,7 +114,7 @@ final class RolloutConnection implements InvocationHandler {
     } catch (SQLException e) {
       return false;
     }
-    return primary.isValid(call.argument(0, Integer.class));
+    return router.hasUsableSession() && primary.isValid(call.argument(0, Integer.class));
   }
 
   /** The primary's metadata, which must not hand out the primary's connection. */

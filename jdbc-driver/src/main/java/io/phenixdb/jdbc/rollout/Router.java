@@ -2,12 +2,14 @@ package io.phenixdb.jdbc.rollout;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.rollout.Settings.Writes;
+import io.phenixdb.jdbc.rollout.SqlTraits.HiddenCommit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,10 @@ final class Router {
     boolean hasSecondWrites;
     boolean hasFailed;
     boolean hasChangedSession;
+
+    /** A statement that may have committed writes which the secondary can still roll back. */
+    @Nullable String committingSql;
+
     @Nullable String missedSql;
     String missedDetail = "";
 
@@ -49,16 +55,18 @@ final class Router {
   private final Rollout rollout;
   private final Link oldLink;
   private final Link newLink;
+  private final boolean mySql;
+  private final SessionCertainty certainty = new SessionCertainty();
   private List<SessionSetting> session = List.of();
   private @Nullable Transaction transaction;
   private Settings settings;
   private boolean autoCommit = true;
   private boolean readOnly;
   private boolean repeatableReads;
-  private boolean pinned;
 
   Router(Rollout rollout, RolloutUrl url) {
     this.rollout = rollout;
+    this.mySql = url.isMySql();
     this.settings = rollout.settings();
     this.oldLink =
         new Link(url.oldDatabase(), rollout.breaker(), rollout.report(), url.timeoutMillis());
@@ -102,8 +110,22 @@ final class Router {
     return session;
   }
 
+  boolean hasUsableSession() {
+    return !certainty.isOutdatedOn(primary());
+  }
+
+  /** Keeps all further reads on the primary, whose session may have unknown state. */
+  void pin() {
+    certainty.pin(primary());
+  }
+
   /** The primary's connection, in the state that the application expects. */
   Connection primaryConnection() throws SQLException {
+    if (!hasUsableSession()) {
+      throw SqlErrors.of(
+          "08003",
+          "writes have moved to the other database, where the settings of this session cannot be reproduced; open a new connection");
+    }
     Link link = primary();
     Connection connection = link.connection();
     link.catchUp(connection, session, autoCommit);
@@ -126,18 +148,18 @@ final class Router {
     if (transaction != null && transaction.hasReadNew) {
       return transaction.readsNew;
     }
-    return !pinned
-        && !isNewPrimary()
+    return !isNewPrimary()
         && !rollout.isDiverged()
-        && (transaction == null ? settings.drawsNewRead() : transaction.readsNew);
+        && (transaction == null ? settings.drawsNewRead() : transaction.readsNew)
+        && certainty.isKnown(oldLink);
   }
 
   /** Draws whether a read is shadowed. A shadow cannot see the writes of an open transaction. */
   boolean drawsShadow() {
     return settings.drawsShadow()
-        && !pinned
         && !isNewPrimary()
-        && (transaction == null || !transaction.hasWritten);
+        && (transaction == null || !transaction.hasWritten)
+        && certainty.isKnown(oldLink);
   }
 
   void secondaryAnswered() {
@@ -164,11 +186,59 @@ final class Router {
   }
 
   /** Notes that the primary runs a statement that is not a read. */
-  void beginWrite(boolean pins) throws SQLException {
+  void beginWrite(SqlTraits statement) throws SQLException {
     leaveSecondary();
-    pinned |= pins;
+    certainty.ran(statement);
+    // A rollback to a savepoint may undo a recorded setting.
+    if (statement.pins()
+        || (transaction != null
+            && transaction.hasChangedSession
+            && statement.redacted().toUpperCase(Locale.ROOT).contains("ROLLBACK"))) {
+      pin();
+    }
     if (transaction != null) {
       transaction.hasWritten = true;
+      if (writesToBoth()) {
+        noteHiddenCommit(transaction, statement);
+      }
+    }
+  }
+
+  private void noteHiddenCommit(Transaction open, SqlTraits statement) throws SQLException {
+    HiddenCommit commit = statement.hiddenCommit();
+    boolean hasWrites = open.hasSecondWrites || open.missedSql != null;
+    if (commit == HiddenCommit.IN_SCRIPT) {
+      if (open.hasFailed) {
+        missed(statement, "a script commits a transaction that has failed");
+      }
+      open.committingSql = statement.redacted();
+    } else if (commit != HiddenCommit.NEVER
+        && (hasWrites || !statement.boundary().begins())
+        && primaryConnection().getMetaData().dataDefinitionCausesTransactionCommit()) {
+      open.committingSql = statement.redacted();
+    }
+  }
+
+  /** Follows what a statement that has run on both databases has done to the transaction. */
+  void endWrite(SqlTraits statement) {
+    boolean implicit = mySql && !isNewPrimary() && statement.hiddenCommit() == HiddenCommit.AS_DDL;
+    if (implicit || (statement.boundary().ends() && !statement.boundary().begins())) {
+      ended(implicit || statement.boundary().commits());
+    }
+  }
+
+  /** Begins the transaction that AND CHAIN has opened on the primary. */
+  void chain() {
+    transaction = new Transaction(settings);
+    if (autoCommit) {
+      writeSecond(
+          SqlTraits.write("BEGIN"),
+          secondary -> {
+            try (Statement statement = secondary.createStatement()) {
+              statement.execute("BEGIN");
+            }
+            return null;
+          });
     }
   }
 
@@ -220,7 +290,7 @@ final class Router {
     session = setting.appendTo(session);
     if (session.size() > MAX_SESSION_SETTINGS) {
       session = List.copyOf(session.subList(1, session.size()));
-      pinned = true;
+      pin();
     }
     primary().markApplied(session);
     if (inSql && transaction != null) {
@@ -247,7 +317,7 @@ final class Router {
   /** Runs {@code setSavepoint}, {@code releaseSavepoint} or the rollback to a savepoint. */
   @Nullable Object savepoint(Call call) throws SQLException {
     beginStatement(false);
-    beginWrite(false);
+    beginWrite(SqlTraits.write(call.name()));
     Object result = call.on(primaryConnection());
     if (transaction != null) {
       Map<Savepoint, Savepoint> seconds = transaction.secondSavepoints;
@@ -296,14 +366,19 @@ final class Router {
   }
 
   /** Forgets the transaction that the primary has ended, and ends that of the secondary. */
-  void ended(boolean committed) {
+  private void ended(boolean committed) {
     Transaction ending = transaction;
     if (ending == null) {
       return;
     }
     transaction = null;
     primary().markInTransaction(false);
-    pinned |= ending.hasChangedSession && !committed;
+    if (ending.hasChangedSession && !committed) {
+      pin();
+    }
+    if (!committed) {
+      reportHiddenCommit(ending);
+    }
     if (committed && ending.missedSql != null) {
       rollout.diverge(ending.missedSql, ending.missedDetail);
     }
@@ -315,6 +390,14 @@ final class Router {
       if (committed && ending.hasSecondWrites) {
         rollout.diverge("COMMIT", detail);
       }
+    }
+  }
+
+  private void reportHiddenCommit(Transaction rolledBack) {
+    if (rolledBack.committingSql != null) {
+      rollout.diverge(
+          rolledBack.committingSql,
+          "the old database may have committed a part of a transaction that was rolled back");
     }
   }
 
@@ -344,6 +427,9 @@ final class Router {
   }
 
   void close() {
+    if (transaction != null) {
+      reportHiddenCommit(transaction);
+    }
     oldLink.close();
     newLink.close();
     rollout.release();

@@ -1,9 +1,11 @@
 package io.phenixdb.jdbc.rollout;
 
 import io.phenixdb.jdbc.rollout.SqlTraits.Boundary;
+import io.phenixdb.jdbc.rollout.SqlTraits.HiddenCommit;
 import io.phenixdb.jdbc.rollout.SqlTraits.Kind;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +63,15 @@ final class SqlClassifier {
           CURRENT_SETTING CURRENT_SCHEMA\
           """);
 
-  /** After these, a name with a parenthesis is a type, an alias or a WITH query. */
-  private static final Set<String> BEFORE_DECLARATION = words("AS WITH RECURSIVE : )");
+  private static final Set<String> DML = words("INSERT UPDATE DELETE MERGE REPLACE COPY");
+  private static final Set<String> DDL =
+      words("CREATE ALTER DROP TRUNCATE RENAME COMMENT GRANT REVOKE ANALYZE OPTIMIZE");
+  private static final Set<String> CONTROL =
+      words(
+          "SAVEPOINT RELEASE ROLLBACK LOCK UNLOCK NOTIFY LISTEN UNLISTEN VACUUM CHECKPOINT FETCH CLOSE");
+
+  /** Keywords of DML that precede a parenthesis. */
+  private static final Set<String> DML_CLAUSES = words("CONFLICT SET KEY VALUE RETURNING");
 
   private final List<String> tokens;
   private final Set<String> readFunctions;
@@ -93,16 +102,77 @@ final class SqlClassifier {
 
   private SqlTraits traits(String redacted) {
     Boundary boundary = boundary();
-    Kind kind =
-        boundary == Boundary.COMMIT || boundary == Boundary.ROLLBACK
-            ? Kind.TRANSACTION_END
-            : kind();
-    boolean temporary =
-        (at(0).equals("CREATE") || tokens.contains("INTO"))
-            && (tokens.contains("TEMP") || tokens.contains("TEMPORARY"));
-    boolean pins = temporary || (kind != Kind.SETTING && setsSessionConfig());
+    Kind kind = boundary.ends() ? Kind.TRANSACTION_END : kind();
+    boolean pins =
+        boundary == Boundary.NONE && !(kind == Kind.SETTING ? isReplayable() : keepsSession());
     return new SqlTraits(
-        kind, boundary, isOrdered(), kind == Kind.SETTING ? setting() : null, pins, redacted);
+        kind,
+        boundary,
+        isOrdered(),
+        kind == Kind.SETTING ? setting() : null,
+        pins,
+        hiddenCommit(boundary),
+        redacted);
+  }
+
+  private boolean isTemporary() {
+    return tokens.contains("TEMP") || tokens.contains("TEMPORARY") || tokens.contains("PG_TEMP");
+  }
+
+  private boolean isQueryOrDml() {
+    return QUERIES.contains(at(0)) || INSPECTIONS.contains(at(0)) || DML.contains(at(0));
+  }
+
+  /** Whether the text shows that the statement leaves nothing in the session. */
+  private boolean keepsSession() {
+    if (setsSessionConfig()
+        || ((at(0).equals("CREATE") || tokens.contains("INTO")) && isTemporary())
+        || (tokens.contains("UPDATE") && tokens.contains("PG_SETTINGS"))) {
+      return false;
+    }
+    if (isQueryOrDml()
+        || (at(0).equals("CREATE") && tokens.contains("TABLE") && tokens.contains("SELECT"))) {
+      return !tokens.contains("EXECUTE")
+          && IntStream.range(0, tokens.size())
+              .noneMatch(i -> kindOfToken(i) == Kind.UNKNOWN_CALL && !DML_CLAUSES.contains(at(i)));
+    }
+    return DDL.contains(at(0)) || CONTROL.contains(at(0)) || SETTINGS.contains(at(0));
+  }
+
+  /** Whether a setting gets the same value when the statement runs later on another database. */
+  private boolean isReplayable() {
+    for (int i = 1; i < tokens.size(); i++) {
+      boolean calls =
+          isName(at(i))
+              && at(i + 1).equals("(")
+              && !at(i).equals("SET_CONFIG")
+              && !at(i).equals("CAST");
+      boolean variable = at(i).equals("@") && at(i - 1).equals("=");
+      if (calls
+          || variable
+          || at(i).equals("FROM")
+          || at(i).equals("WHERE")
+          || at(i).startsWith("CURRENT_")
+          || at(i).equals("SESSION_USER")
+          || VOLATILE_WORDS.contains(at(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private HiddenCommit hiddenCommit(Boundary boundary) {
+    if (DDL.contains(at(0))) {
+      return isTemporary() ? HiddenCommit.POSSIBLY : HiddenCommit.AS_DDL;
+    }
+    boolean never =
+        boundary.ends()
+            || isQueryOrDml()
+            || (SETTINGS.contains(at(0))
+                && !tokens.contains("AUTOCOMMIT")
+                && !tokens.contains("PASSWORD"))
+            || (CONTROL.contains(at(0)) && !at(0).endsWith("LOCK"));
+    return never ? HiddenCommit.NEVER : HiddenCommit.POSSIBLY;
   }
 
   private Boundary boundary() {
@@ -110,9 +180,11 @@ final class SqlClassifier {
     return switch (at(0)) {
       case "BEGIN", "START" ->
           tokens.size() == 1 || TRANSACTION_MODES.contains(at(1)) ? Boundary.BEGIN : Boundary.NONE;
-      case "COMMIT", "END" -> chains ? Boundary.BEGIN : Boundary.COMMIT;
+      case "COMMIT", "END" -> chains ? Boundary.COMMIT_AND_CHAIN : Boundary.COMMIT;
       case "ROLLBACK", "ABORT" ->
-          tokens.contains("TO") ? Boundary.NONE : chains ? Boundary.BEGIN : Boundary.ROLLBACK;
+          tokens.contains("TO")
+              ? Boundary.NONE
+              : chains ? Boundary.ROLLBACK_AND_CHAIN : Boundary.ROLLBACK;
       default -> Boundary.NONE;
     };
   }
@@ -154,7 +226,29 @@ final class SqlClassifier {
       return Kind.VOLATILE_READ;
     }
     boolean call = isName(token) && at(i + 1).equals("(");
-    return call && !BEFORE_DECLARATION.contains(at(i - 1)) ? kindOfCall(i) : Kind.READ;
+    return call && !isDeclaration(i) ? kindOfCall(i) : Kind.READ;
+  }
+
+  /** Whether a name before a parenthesis is a type, a table, an alias or a WITH query. */
+  private boolean isDeclaration(int name) {
+    return switch (at(name - 1)) {
+      case "AS", "RECURSIVE", "INTO", "COPY" -> true;
+      case "." -> at(name - 3).equals("INTO");
+      case ":" -> at(name - 2).equals(":");
+      case "WITH" -> !at(name - 2).equals("START");
+      case ")" -> !Set.of("ON", "TOP").contains(at(matching(name - 1) - 1));
+      default -> false;
+    };
+  }
+
+  /** The position of the parenthesis that belongs to the one at a position. */
+  private int matching(int parenthesis) {
+    int step = nesting(at(parenthesis));
+    int i = parenthesis;
+    for (int depth = step; depth != 0 && i >= 0 && i < tokens.size(); depth += nesting(at(i))) {
+      i += step;
+    }
+    return i;
   }
 
   private Kind kindOfCall(int i) {
@@ -171,11 +265,11 @@ final class SqlClassifier {
 
   /** Whether the last argument of the call of set_config at a position is TRUE. */
   private boolean isLocalConfig(int call) {
-    int end = call + 1;
-    for (int depth = 1; depth > 0 && end < tokens.size(); ) {
-      depth += nesting(at(++end));
-    }
-    return at(end - 1).equals("TRUE");
+    return lastArgument(call).equals("TRUE");
+  }
+
+  private String lastArgument(int call) {
+    return at(matching(call + 1) - 1);
   }
 
   private boolean setsSessionConfig() {
@@ -190,7 +284,10 @@ final class SqlClassifier {
   private @Nullable String setting() {
     int call = tokens.indexOf("SET_CONFIG");
     if (call >= 0) {
-      boolean named = at(call + 2).startsWith("'") && at(call + 3).equals(",");
+      boolean named =
+          at(call + 2).startsWith("'")
+              && at(call + 3).equals(",")
+              && lastArgument(call).equals("FALSE");
       return named && call == tokens.lastIndexOf("SET_CONFIG") ? at(call + 2) : null;
     }
     int end = tokens.contains("=") ? tokens.indexOf("=") : tokens.indexOf("TO");

@@ -56,7 +56,9 @@ public record SqlTokens(List<String> tokens, String redacted) {
   }
 
   private static int endOfSpace(String sql, int at, boolean mySql) {
-    if (sql.startsWith("--", at) || (mySql && sql.charAt(at) == '#')) {
+    boolean dashes =
+        sql.startsWith("--", at) && (!mySql || at + 2 == sql.length() || sql.charAt(at + 2) <= ' ');
+    if (dashes || (mySql && sql.charAt(at) == '#')) {
       int end = at;
       while (end < sql.length() && sql.charAt(end) != '\n' && (mySql || sql.charAt(end) != '\r')) {
         end++;
@@ -64,7 +66,8 @@ public record SqlTokens(List<String> tokens, String redacted) {
       return end;
     }
     // MySQL executes the content of a comment that begins with an exclamation mark.
-    if (sql.startsWith("/*", at) && !(mySql && sql.startsWith("/*!", at))) {
+    if (sql.startsWith("/*", at)
+        && !(mySql && (sql.startsWith("/*!", at) || sql.startsWith("/*M!", at)))) {
       return mySql ? after(sql, "*/", at + 2) : endOfNestedComment(sql, at);
     }
     return Character.isWhitespace(sql.charAt(at)) ? at + 1 : at;

@@ -2,7 +2,6 @@ package io.phenixdb.jdbc.rollout;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.rollout.Report.Counter;
-import io.phenixdb.jdbc.rollout.SqlTraits.Boundary;
 import io.phenixdb.jdbc.rollout.SqlTraits.Kind;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -34,30 +33,30 @@ final class StatementRunner {
     resultCheck = null;
     keyCheck = null;
     statements.begin();
-    router.beginStatement(sql.boundary() == Boundary.BEGIN);
+    router.beginStatement(sql.boundary().begins());
     if (sql.kind().isRead() && !updatable) {
       return read(execution, sql);
     }
     if (sql.kind() == Kind.TRANSACTION_END) {
       @Nullable Object[] outcome = new Object[1];
       router.end(
-          sql.boundary() == Boundary.COMMIT,
-          () -> outcome[0] = statements.answerFromPrimary(execution));
+          sql.boundary().commits(), () -> outcome[0] = statements.answerFromPrimary(execution));
+      if (sql.boundary().begins()) {
+        router.chain();
+      }
       return outcome[0];
     }
     if (updatable && router.writesToBoth()) {
       throw SqlErrors.unsupported("an updatable result set with writes=both");
     }
-    router.beginWrite(sql.pins());
+    router.beginWrite(sql);
     Object outcome = onPrimary(execution, sql);
     if (sql.kind() == Kind.SETTING) {
       recordSetting(execution, sql);
     } else if (sql.kind().compareTo(Kind.UNKNOWN_CALL) >= 0) {
       router.writeSecond(sql, secondary -> repeat(secondary, execution, sql, outcome));
     }
-    if (sql.boundary() == Boundary.COMMIT || sql.boundary() == Boundary.ROLLBACK) {
-      router.ended(sql.boundary() == Boundary.COMMIT);
-    }
+    router.endWrite(sql);
     return outcome;
   }
 
@@ -122,7 +121,9 @@ final class StatementRunner {
       return statements.answerFromPrimary(execution);
     } catch (SQLException e) {
       router.primaryFailed(e, sql);
-      if (router.writesToBoth() && sql.kind() == Kind.WRITE && mayHaveWritten(e)) {
+      if (router.writesToBoth()
+          && sql.kind() == Kind.WRITE
+          && (mayHaveWritten(e) || sql.hiddenCommit() == SqlTraits.HiddenCommit.IN_SCRIPT)) {
         router.missed(sql, "the write failed on the old database, but may have taken effect");
       }
       throw e;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.jdbc.rollout.SqlTraits.Boundary;
 import io.phenixdb.jdbc.rollout.SqlTraits.Kind;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class SqlClassifierTest {
   @Test
   void transactionControlAndOrderAreRecognized() {
     assertEquals(Boundary.BEGIN, traits("start transaction read only").boundary());
-    assertEquals(Boundary.BEGIN, traits("COMMIT AND CHAIN").boundary());
+    assertEquals(Boundary.COMMIT_AND_CHAIN, traits("COMMIT AND CHAIN").boundary());
     assertEquals(Boundary.COMMIT, traits("BEGIN; DELETE FROM t; COMMIT").boundary());
     assertEquals(Boundary.NONE, traits("ROLLBACK TO SAVEPOINT a").boundary());
     assertEquals(Boundary.NONE, traits("BEGIN p(1); END;").boundary());
@@ -114,6 +115,51 @@ class SqlClassifierTest {
       SqlTokens tokens = SqlTokens.of("DELETE " + sql, random.nextBoolean());
       assertEquals(Kind.WRITE, SqlClassifier.classify(tokens, Set.of()).kind(), sql::toString);
       assertTrue(traits(sql.toString()).redacted().length() <= sql.length(), sql::toString);
+    }
+  }
+
+  @Test
+  void aCallIsNotMistakenForAnAliasOrAType() {
+    assertKind(
+        Kind.UNKNOWN_CALL,
+        "SELECT DISTINCT ON (a, (b)) f(a) FROM t",
+        "SELECT TOP (1) f(a) FROM t",
+        "SELECT a[1:f(a)] FROM t",
+        "SELECT JSON_OBJECT('k' : f(a))",
+        "SELECT a FROM t START WITH f(a) = 1");
+    assertKind(Kind.READ, "SELECT * FROM (VALUES (1)) v (a)");
+    for (String sql : List.of("SELECT 1--f(1)", "SELECT /*M! f(1), */ 1")) {
+      assertEquals(
+          Kind.UNKNOWN_CALL, SqlClassifier.classify(SqlTokens.of(sql, true), Set.of()).kind(), sql);
+    }
+  }
+
+  @Test
+  void whatMayChangeTheSessionUnseenPinsIt() {
+    for (String sql :
+        List.of(
+            "SELECT f()",
+            "DO $$ BEGIN END $$",
+            "CALL p()",
+            "{call p}",
+            "EXECUTE s",
+            "INSERT INTO t VALUES (f())",
+            "UPDATE pg_settings SET setting = 1",
+            "CREATE TABLE pg_temp.t (a INT)",
+            "SELECT set_config('a.b', name, false) FROM t",
+            "SET time_zone = @zone")) {
+      assertTrue(traits(sql).pins(), sql);
+    }
+    for (String sql :
+        List.of(
+            "INSERT INTO s.t (a) VALUES (nextval('s'), now()) ON CONFLICT (a) DO UPDATE SET (a) = (1)",
+            "DELETE FROM t",
+            "BEGIN",
+            "SET LOCAL a.b = 1",
+            "SELECT set_config('a.b', ?, false)",
+            "CREATE TABLE t (a VARCHAR(3))",
+            "SELECT price_of(1)")) {
+      assertFalse(traits(sql).pins(), sql);
     }
   }
 }

@@ -6,6 +6,7 @@ import static io.phenixdb.sqltests.rollout.TwoDatabases.counter;
 import static io.phenixdb.sqltests.rollout.TwoDatabases.rollout;
 import static io.phenixdb.sqltests.rollout.TwoDatabases.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -29,6 +30,7 @@ class PostgresRolloutTest {
       shadowsSeeTheSessionAndEqualValues(connection);
       anAbortedTransactionCommitsNowhere(databases, connection);
       assertEquals(List.of(), rollout(connection).getDifferences());
+      readsFollowATenantThatChangesUnseen(server.createDatabase("tenants"));
     }
   }
 
@@ -70,11 +72,47 @@ class PostgresRolloutTest {
     run(connection, "BEGIN");
     run(connection, "INSERT INTO item (name) VALUES ('c')");
     assertThrows(SQLException.class, () -> run(connection, "SELECT 1 / 0"));
+    run(connection, "COMMIT AND CHAIN");
+    run(connection, "INSERT INTO item (name) VALUES ('e')");
+    run(connection, "ROLLBACK AND CHAIN");
+    run(connection, "INSERT INTO item (name) VALUES ('f')");
+    assertThrows(SQLException.class, () -> run(connection, "SELECT 1 / 0"));
     run(connection, "COMMIT");
     connection.setAutoCommit(false);
     run(connection, "INSERT INTO item (name) VALUES ('d')");
     assertThrows(SQLException.class, () -> run(connection, "SELECT 1 / 0"));
     connection.commit();
     databases.assertBoth("a", "SELECT name FROM item");
+  }
+
+  private static void readsFollowATenantThatChangesUnseen(String url) throws SQLException {
+    try (TwoDatabases databases = new TwoDatabases(url)) {
+      run(
+          databases.oldDatabase,
+          """
+          CREATE FUNCTION enter() RETURNS text RETURN set_config('app.tenant', 'b', false);
+          CREATE FUNCTION entering() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM enter(); RETURN NEW; END';
+          CREATE TRIGGER entering BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION entering()
+          """);
+      String query = "SELECT name || current_setting('app.tenant') FROM side";
+      for (String change :
+          List.of(
+              "SELECT enter()",
+              "DO 'BEGIN PERFORM enter(); END'",
+              "INSERT INTO item (name) VALUES ('x')")) {
+        try (Connection connection = databases.connect("readPercent=100")) {
+          run(connection, "SET app.tenant = 'a'");
+          assertEquals("newa", column(connection, query));
+          run(connection, change);
+          assertEquals("oldb", column(connection, query), change);
+          rollout(connection).setWrites("new");
+          assertFalse(connection.isValid(1));
+          assertEquals(
+              "08003",
+              assertThrows(SQLException.class, () -> column(connection, query)).getSQLState());
+          rollout(connection).setWrites("old");
+        }
+      }
+    }
   }
 }

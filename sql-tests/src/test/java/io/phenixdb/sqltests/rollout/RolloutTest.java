@@ -12,8 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.phenixdb.integrations.testing.TestMariaDb;
 import io.phenixdb.jdbc.rollout.RolloutMXBean;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
@@ -39,6 +41,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import javax.management.openmbean.CompositeData;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -304,6 +307,41 @@ class RolloutTest {
       assertEquals(
           "0A000",
           assertThrows(SQLException.class, () -> updatable.executeQuery(NAMES)).getSQLState());
+    }
+  }
+
+  @Test
+  void aRollbackAfterAStatementThatMayHaveCommittedIsADivergence() throws SQLException {
+    try (Connection connection = databases.connect("writes=both")) {
+      connection.setAutoCommit(false);
+      run(connection, "CREATE TABLE kept (a INT)");
+      connection.commit();
+      assertFalse(rollout(connection).isDiverged());
+      run(connection, "INSERT INTO item (name) VALUES ('a')");
+      run(connection, "TRUNCATE TABLE kept");
+      connection.rollback();
+      assertTrue(rollout(connection).isDiverged());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void anImplicitCommitOfMariaDbCommitsOnBoth() throws Exception {
+    assumeTrue(TestMariaDb.isInstalled());
+    try (TestMariaDb server = TestMariaDb.start();
+        Connection connection =
+            DriverManager.getConnection(
+                "jdbc:phenix-rollout:%1$s;old={%2$s};new=jdbc:phenix:mem:%1$s;writes=both"
+                    .formatted(databases.name, server.createDatabase("shop")))) {
+      run(connection, "CREATE TABLE t (a INT)");
+      connection.setAutoCommit(false);
+      run(connection, "INSERT INTO t VALUES (1)");
+      run(connection, "CREATE TABLE u (a INT)");
+      run(connection, "INSERT INTO t VALUES (2)");
+      connection.rollback();
+      assertEquals("1", column(connection, "SELECT a FROM t"));
+      assertEquals("1", column(databases.newDatabase, "SELECT a FROM t"));
+      assertFalse(rollout(connection).isDiverged());
     }
   }
 }
