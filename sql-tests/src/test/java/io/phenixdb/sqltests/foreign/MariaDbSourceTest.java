@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Foreign tables over a real MariaDB. */
 @Tag("long")
@@ -125,5 +127,25 @@ class MariaDbSourceTest extends SourceContract {
     source.run("UPDATE item SET amount = 11 WHERE id = 1");
     local.run("UPDATE item SET amount = amount + 1 WHERE id = 1", "COMMIT");
     assertEquals("12", source.rows("SELECT amount FROM item WHERE id = 1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"+09:00", "-03:30"})
+  void defaultsHaveTheServersLocalTimeAndInstantsStayTheSame(String zone) throws SQLException {
+    source.run(
+        "SET GLOBAL time_zone = '" + zone + "'",
+        "SET time_zone = DEFAULT",
+        "CREATE TABLE t (k TIMESTAMP DEFAULT 0 PRIMARY KEY, n INT, made DATETIME DEFAULT NOW(), changed DATETIME ON UPDATE NOW())");
+    try {
+      importAll();
+      local.run("INSERT INTO t (k) VALUES ('2024-01-01 00:00:00+00')", "UPDATE t SET n = 1");
+      assertEquals("1", local.rows("SELECT n FROM t WHERE k = '2024-01-01 00:00:00+00'"));
+      assertEquals(
+          "1",
+          source.rows(
+              "SELECT n FROM t WHERE TIMESTAMPDIFF(HOUR, made, NOW()) = 0 AND TIMESTAMPDIFF(HOUR, changed, NOW()) = 0"));
+    } finally {
+      source.run("SET GLOBAL time_zone = 'SYSTEM'");
+    }
   }
 }

@@ -148,7 +148,7 @@ final class Connector implements DataSource {
                   "SET bytea_output = 'hex'");
           case MYSQL ->
               List.of(
-                  "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO', max_sort_length = 1024");
+                  "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO', max_sort_length = 1024, sql_select_limit = 18446744073709551615, sql_auto_is_null = 0");
           case H2, PHENIXDB -> List.of("SET TIME ZONE 'UTC'");
           case SQLITE, OTHER -> List.of();
         };

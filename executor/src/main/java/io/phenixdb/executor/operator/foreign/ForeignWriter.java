@@ -249,7 +249,9 @@ public final class ForeignWriter implements AutoCloseable {
                   statement.addBatch();
                 }
                 to.transaction().connection().running(statement);
-                return statement.executeBatch();
+                return to.dialect() == SourceDialect.MYSQL
+                    ? MySqlLocalTime.executeBatch(statement)
+                    : statement.executeBatch();
               }
             });
   }

@@ -33,6 +33,9 @@ record ValueBinder(SourceDialect dialect) {
 
   /** The SQL for a parameter that is stored in a column. */
   String placeholder(SourceColumn column) {
+    if (dialect == SourceDialect.MYSQL && column.typeName().equals("timestamp")) {
+      return MySqlLocalTime.INSTANT;
+    }
     return dialect == SourceDialect.H2 && column.typeName().equals("json") ? "? FORMAT JSON" : "?";
   }
 
