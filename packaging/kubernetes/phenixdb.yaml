@@ -39,6 +39,9 @@ spec:
       initContainers:
         - name: first-user
           image: phenixdb:0.1.0
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           command: ["/bin/sh", "-ec"]
           # The database gets its name once it has the user: a start that fails is tried again.
           args:

@@ -69,6 +69,9 @@ spec:
       initContainers:
         - name: first-user
           image: phenixdb:0.1.0
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           command: ["/bin/sh", "-ec"]
           # The first node begins the cluster with its database, the others copy it.
           args:

@@ -160,6 +160,13 @@ class FlightSqlTest {
   }
 
   @Test
+  void anEmptySchemaFilterMatchesOnlyObjectsWithoutASchema() throws Exception {
+    assertTrue(rows(client.getSchemas(null, null)).contains("main"));
+    assertEquals("", rows(client.getSchemas(null, "")));
+    assertEquals("", rows(client.getTables(null, "", null, null, false)));
+  }
+
+  @Test
   void transactionsAndSavepointsRollBack() throws Exception {
     client.executeUpdate("CREATE TABLE account (id INT)");
     FlightSqlClient.Transaction transaction = client.beginTransaction();

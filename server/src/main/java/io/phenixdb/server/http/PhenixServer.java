@@ -58,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  * server. Thread-safe.
  */
 public final class PhenixServer implements AutoCloseable {
+  /** An access token that lists hundreds of groups must fit. */
+  private static final int REQUEST_HEADER_BYTES = 64 << 10;
+
   /** Threads that accept, that serve what is reserved, that refuse, and that wait for input. */
   private static final int OTHER_THREADS = AdmissionHandler.RESERVED + 32 + InputWait.MAX_THREADS;
 
@@ -126,6 +129,7 @@ public final class PhenixServer implements AutoCloseable {
     server = new Server(threads);
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
+    http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
     ClientPresence clients = new ClientPresence(this::endAbandoned, System::nanoTime);
     ServerTls tls = options.tls();
     SslContextFactory.Server context = tls == null ? null : tls.contextFactory();

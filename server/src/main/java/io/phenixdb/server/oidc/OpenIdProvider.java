@@ -161,7 +161,11 @@ public final class OpenIdProvider implements IdentityProvider {
     }
     created.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
-            JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+            JOSEObjectType.JWT,
+            new JOSEObjectType("at+jwt"),
+            new JOSEObjectType("application/at+jwt"),
+            new JOSEObjectType("application/jwt"),
+            null));
     created.setJWTClaimsSetVerifier(
         new DefaultJWTClaimsVerifier<>(
             options.audience(), new JWTClaimsSet.Builder().issuer(issuer).build(), Set.of("exp")) {

@@ -40,6 +40,7 @@ final class ErrorAnswer {
     response.setStatus(status);
     if (status == HttpServletResponse.SC_UNAUTHORIZED) {
       response.setHeader("WWW-Authenticate", "Basic realm=\"PhenixDB\", charset=\"UTF-8\"");
+      response.addHeader("WWW-Authenticate", "Bearer realm=\"PhenixDB\"");
     }
   }
 

@@ -138,6 +138,11 @@ class SqlOverHttpTest {
     assertEquals(401, post("application/sql", "SELECT 1", login("ann", "wrong")).statusCode());
     assertEquals(
         401, post("application/sql", "SELECT 1", "Authorization", "Bearer x").statusCode());
+    var refused =
+        post("application/sql", "SELECT 1", "Authorization", "Bearer " + "x".repeat(30_000));
+    assertEquals(401, refused.statusCode());
+    assertTrue(
+        refused.headers().allValues("WWW-Authenticate").contains("Bearer realm=\"PhenixDB\""));
     assertEquals(
         403, post("application/sql", "SELECT * FROM item", login("ann", "hidden")).statusCode());
     HttpResponse<String> answer =

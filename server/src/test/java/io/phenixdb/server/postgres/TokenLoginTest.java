@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -42,6 +43,7 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -396,6 +398,11 @@ class TokenLoginTest {
               .build();
       String token = signed(claims, key);
       assertNorthOnEveryPort("staff", token);
+      JWTClaimsSet large =
+          new JWTClaimsSet.Builder(claims)
+              .claim("groups", Collections.nCopies(200, "g".repeat(36)))
+              .build();
+      assertNorthOnEveryPort("staff", signed(large, key, new JOSEObjectType("application/at+jwt")));
       assertEquals("28P01", loginState(new PlainJWT(claims).serialize()));
       assertEquals(
           "28P01",
@@ -417,9 +424,15 @@ class TokenLoginTest {
   }
 
   private static String signed(JWTClaimsSet claims, ECKey key) throws Exception {
+    return signed(claims, key, JOSEObjectType.JWT);
+  }
+
+  private static String signed(JWTClaimsSet claims, ECKey key, JOSEObjectType type)
+      throws Exception {
     SignedJWT token =
         new SignedJWT(
-            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(), claims);
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).type(type).build(),
+            claims);
     token.sign(new ECDSASigner(key));
     return token.serialize();
   }

@@ -77,7 +77,12 @@ final class CatalogMetadata {
       return new Answer(
           Schemas.GET_SCHEMAS_SCHEMA,
           () ->
-              pick(catalog.schemas(get.getCatalog(), given(get.getDbSchemaFilterPattern())), 1, 0));
+              pick(
+                  catalog.schemas(
+                      get.getCatalog(),
+                      given(get.hasDbSchemaFilterPattern(), get.getDbSchemaFilterPattern())),
+                  1,
+                  0));
     } else if (unpack(command, CommandGetTables.class) instanceof CommandGetTables get) {
       return new Answer(
           get.getIncludeSchema() ? Schemas.GET_TABLES_SCHEMA : Schemas.GET_TABLES_SCHEMA_NO_SCHEMA,
@@ -87,21 +92,32 @@ final class CatalogMetadata {
           Schemas.GET_PRIMARY_KEYS_SCHEMA,
           () ->
               catalog
-                  .primaryKeys(get.getCatalog(), given(get.getDbSchema()), get.getTable())
+                  .primaryKeys(
+                      get.getCatalog(), given(get.hasDbSchema(), get.getDbSchema()), get.getTable())
                   .rows());
     } else if (unpack(command, CommandGetImportedKeys.class)
         instanceof CommandGetImportedKeys get) {
       return keys(() ->
           catalog
               .foreignKeys(
-                  get.getCatalog(), null, null, given(get.getDbSchema()), get.getTable(), true)
+                  get.getCatalog(),
+                  null,
+                  null,
+                  given(get.hasDbSchema(), get.getDbSchema()),
+                  get.getTable(),
+                  true)
               .rows());
     } else if (unpack(command, CommandGetExportedKeys.class)
         instanceof CommandGetExportedKeys get) {
       return keys(() ->
           catalog
               .foreignKeys(
-                  get.getCatalog(), given(get.getDbSchema()), get.getTable(), null, null, false)
+                  get.getCatalog(),
+                  given(get.hasDbSchema(), get.getDbSchema()),
+                  get.getTable(),
+                  null,
+                  null,
+                  false)
               .rows());
     } else if (unpack(command, CommandGetCrossReference.class)
         instanceof CommandGetCrossReference get) {
@@ -109,9 +125,9 @@ final class CatalogMetadata {
           catalog
               .foreignKeys(
                   get.getPkCatalog(),
-                  given(get.getPkDbSchema()),
+                  given(get.hasPkDbSchema(), get.getPkDbSchema()),
                   get.getPkTable(),
-                  given(get.getFkDbSchema()),
+                  given(get.hasFkDbSchema(), get.getFkDbSchema()),
                   get.getFkTable(),
                   true)
               .rows());
@@ -155,8 +171,9 @@ final class CatalogMetadata {
     return command.is(type) ? FlightSqlUtils.unpackOrThrow(command, type) : null;
   }
 
-  private static @Nullable String given(String filter) {
-    return filter.isEmpty() ? null : filter;
+  /** An absent filter matches everything. An empty one matches objects without a schema. */
+  private static @Nullable String given(boolean present, String filter) {
+    return present ? filter : null;
   }
 
   private static Answer keys(Rows keys) {
@@ -181,8 +198,8 @@ final class CatalogMetadata {
         pick(
             catalog.tables(
                 get.getCatalog(),
-                given(get.getDbSchemaFilterPattern()),
-                given(get.getTableNameFilterPattern()),
+                given(get.hasDbSchemaFilterPattern(), get.getDbSchemaFilterPattern()),
+                given(get.hasTableNameFilterPattern(), get.getTableNameFilterPattern()),
                 get.getTableTypesCount() == 0
                     ? null
                     : get.getTableTypesList().toArray(String[]::new)),
