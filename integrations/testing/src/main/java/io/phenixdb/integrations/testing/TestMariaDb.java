@@ -8,14 +8,15 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A private MariaDB server on the loopback interface, with a binary log of rows. Closing it deletes
- * its files. The user {@code root} needs no password.
+ * A private MariaDB or MySQL server on the loopback interface, with a binary log of rows. Closing
+ * it deletes its files. The user {@code root} needs no password.
  *
  * <p>The programs come from the directory {@code PHENIX_MARIADB_BIN}, from the {@code PATH}, or
  * from {@code /usr/sbin}. The caller supplies the JDBC driver.
@@ -51,9 +52,9 @@ public final class TestMariaDb implements AutoCloseable {
   }
 
   /** Starts a server and waits until it accepts connections. */
-  public static TestMariaDb start() throws IOException, InterruptedException {
+  public static TestMariaDb start(String... options) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("phenix-mariadb");
-    int port = Programs.freePort();
+
     try {
       Programs.run(
           command(
@@ -65,24 +66,62 @@ public final class TestMariaDb implements AutoCloseable {
       Programs.delete(directory);
       throw e;
     }
+    return serve(command("mariadbd", directory, options), directory);
+  }
+
+  /** MySQL's server program, if {@code PHENIX_MYSQL_BIN} names its directory. */
+  public static Optional<Path> mySql() {
+    return Programs.directories("PHENIX_MYSQL_BIN").map(bin -> bin.resolve("mysqld")).findFirst();
+  }
+
+  /** Starts MySQL instead of MariaDB. */
+  public static TestMariaDb startMySql(String... options) throws IOException, InterruptedException {
+    Path program = mySql().orElseThrow(() -> new IOException("PHENIX_MYSQL_BIN is not set"));
+    Path directory = Files.createTempDirectory("phenix-mysql");
     List<String> command =
-        command(
-            "mariadbd",
-            directory,
-            "--bind-address=127.0.0.1",
-            "--port=" + port,
-            "--socket=" + directory.resolve("socket"),
-            "--character-set-server=utf8mb4",
-            "--server-id=1",
-            "--log-bin=binlog",
-            "--binlog-format=ROW");
+        new ArrayList<>(
+            List.of(
+                program.toString(),
+                "--no-defaults",
+                "--datadir=" + directory.resolve("data"),
+                "--user=" + System.getProperty("user.name"),
+                "--loose-mysqlx=OFF",
+                "--performance-schema=OFF",
+                "--innodb-redo-log-capacity=32M",
+                "--innodb-doublewrite=OFF",
+                "--innodb-flush-method=nosync",
+                "--innodb-flush-log-at-trx-commit=0",
+                "--innodb-log-writer-threads=OFF",
+                "--sync-binlog=0"));
+    command.addAll(List.of(options));
+    try {
+      Programs.run(Stream.concat(command.stream(), Stream.of("--initialize-insecure")).toList());
+    } catch (IOException e) {
+      Programs.delete(directory);
+      throw e;
+    }
+    return serve(command, directory);
+  }
+
+  private static TestMariaDb serve(List<String> command, Path directory)
+      throws IOException, InterruptedException {
+    int port = Programs.freePort();
+    Collections.addAll(
+        command,
+        "--bind-address=127.0.0.1",
+        "--port=" + port,
+        "--socket=" + directory.resolve("socket"),
+        "--character-set-server=utf8mb4",
+        "--server-id=1",
+        "--log-bin=binlog",
+        "--binlog-format=ROW");
     Path log = directory.resolve("log");
     TestMariaDb server = new TestMariaDb(directory, port, Programs.start(command, log));
     for (int poll = 0; !Programs.read(log).contains("ready for connections"); poll++) {
       if (server.process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || poll == START_POLLS) {
         String output = Programs.read(log);
         server.close();
-        throw new IOException("MariaDB did not start: " + output);
+        throw new IOException("the server did not start: " + output);
       }
     }
     return server;
