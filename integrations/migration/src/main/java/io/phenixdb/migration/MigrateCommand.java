@@ -44,9 +44,10 @@ import picocli.CommandLine.Parameters;
       "  plan      report what maps, changes and is left out; writes nothing",
       "  copy      copy schema and rows from one snapshot; run it again to resume",
       "  follow    apply changes to the other side until stopped, and show the lag",
-      "  verify    compare all rows, and name those that differ",
-      "  cutover   make the source read-only, drain it, and set the sequences",
-      "  rollback  make the target read-only, drain it, and reopen the source",
+      "  verify    compare all rows and definitions, and name those that differ",
+      "  recopy    copy again what the source has altered or added, and each --table",
+      "  cutover   verify, make the source read-only, drain it, and set the sequences",
+      "  rollback  verify, make the target read-only, drain it, and reopen the source",
       "  status    show the phase",
       "  finish    stay with the target, and clean up the source",
       "  abort     stay with the source, and clean it up",
@@ -71,6 +72,7 @@ public final class MigrateCommand {
     COPY,
     FOLLOW,
     VERIFY,
+    RECOPY,
     CUTOVER,
     ROLLBACK,
     STATUS,
@@ -104,6 +106,22 @@ public final class MigrateCommand {
       paramLabel = "TABLE.COLUMN",
       description = "store a column's values as text; may be repeated")
   private Set<String> asText = new TreeSet<>();
+
+  @Option(
+      names = "--table",
+      paramLabel = "NAME",
+      description =
+          "a table for recopy; after the cutover, it is copied to the source; may be repeated")
+  private Set<String> tables = new TreeSet<>();
+
+  @Option(
+      names = "--skip",
+      paramLabel = "POSITION",
+      description = "pass the event of the source's log at which a step has stopped")
+  private Set<String> skipped = new TreeSet<>();
+
+  @Option(names = "--no-verify", description = "cutover or rollback without comparing the rows")
+  private boolean noVerify;
 
   @Option(
       names = "--jobs",
@@ -196,13 +214,18 @@ public final class MigrateCommand {
       throw new CommandLine.ParameterException(
           line, "numbers must be at least 1, and --follow excludes --no-follow");
     }
+    if ((!tables.isEmpty() && found != Step.RECOPY)
+        || (noVerify && found != Step.CUTOVER && found != Step.ROLLBACK)) {
+      throw new CommandLine.ParameterException(
+          line, "--table belongs to recopy, and --no-verify to cutover and rollback");
+    }
     return found;
   }
 
   private boolean execute(@Nullable Step step, @Nullable String password, PrintWriter out)
       throws SQLException {
     Source source = source(words.getFirst(), password);
-    Options options = new Options(asText, excluded, jobs, chunkRows, !noFollow);
+    Options options = new Options(asText, excluded, jobs, chunkRows, !noFollow, skipped);
     if (step == Step.PLAN) {
       Steps.plan(source, options, out);
       return true;
@@ -226,6 +249,8 @@ public final class MigrateCommand {
         boolean equal = steps.verify();
         if (equal && follow) {
           steps.follow(untilCaughtUp);
+        } else if (copied && equal) {
+          steps.finish();
         } else if (copied && !follow) {
           steps.end(false);
         }
@@ -237,10 +262,11 @@ public final class MigrateCommand {
       case PLAN -> Steps.plan(steps.source(), steps.options(), steps.out());
       case COPY -> copy(steps, true);
       case FOLLOW -> steps.follow(untilCaughtUp);
-      case CUTOVER -> steps.cutover();
-      case ROLLBACK -> steps.rollback();
+      case CUTOVER -> steps.cutover(!noVerify);
+      case RECOPY -> steps.recopy(tables);
+      case ROLLBACK -> steps.rollback(!noVerify);
       case STATUS -> steps.status();
-      case FINISH -> steps.end(false);
+      case FINISH -> steps.finish();
       case ABORT -> steps.end(true);
     }
     return true;

@@ -86,4 +86,30 @@ class EmbeddedSourcesTest {
         "[2, 51]",
         query(migrator.target(), "INSERT INTO s.item (name) VALUES ('x') RETURNING id, n"));
   }
+
+  @Test
+  void sqlitesLooseFormsKeepTheirMeaning() throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            """
+            CREATE TABLE note_content (id INTEGER PRIMARY KEY, body TEXT, made DATETIME);
+            CREATE VIRTUAL TABLE note USING fts5 (body, content = 'note_content');
+            CREATE TABLE link (later INT REFERENCES note_content DEFERRABLE INITIALLY DEFERRED, now INT REFERENCES note_content);
+            INSERT INTO note_content VALUES (1, CAST('hi' AS BLOB), '2025-05-06 07:08:09.999900 +02:00')\
+            """);
+    migrator.succeeds("", "shadow table note_data", "2 tables, 1 rows, no differences");
+    assertEquals(
+        "[hi, 2025-05-06 05:08:09.9999]",
+        query(migrator.target(), "SELECT body, made FROM note_content"));
+    String childFirst =
+        "BEGIN;\nINSERT INTO link (%s) VALUES (%2$d);\nINSERT INTO note_content (id) VALUES (%2$d);\nCOMMIT";
+    execute(migrator.target(), childFirst.formatted("later", 2));
+    assertEquals(
+        "23503",
+        assertThrows(
+                SQLException.class,
+                () -> execute(migrator.target(), childFirst.formatted("now", 3)))
+            .getSQLState());
+  }
 }

@@ -129,6 +129,48 @@ abstract class LiveSourceSuite {
     assertEquals("[0]", query(migrator.source(), leftovers()));
   }
 
+  @Test
+  void aTableThatDiffersStopsEachSwitchUntilItIsCopiedAgain() throws Exception {
+    Migrator migrator =
+        migrator(
+            "repaired",
+            """
+            CREATE TABLE a (id INT PRIMARY KEY, n INT, CONSTRAINT a_positive CHECK (n > 0));
+            CREATE TABLE b (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES a (id));
+            CREATE VIEW v AS SELECT id FROM a;
+            INSERT INTO a VALUES (1, 1), (2, 2)\
+            """);
+    String source = migrator.source();
+    String target = migrator.target();
+    migrator.succeeds("copy", "on the source:", "cutover creates");
+    execute(target, "DELETE FROM a WHERE id = 2;\nALTER TABLE a DROP CONSTRAINT a_positive");
+    migrator.fails(
+        "cutover", "key (id) = (2): missing in the target", "constraint a.a_positive: missing");
+    execute(source, "UPDATE a SET n = 3;\nINSERT INTO b VALUES (2)");
+    migrator.fails("finish", "a row that the target lacks", "--table a");
+    migrator.succeeds("recopy --table a", "copying 1 of 2 chunks");
+    // A write after the first comparison is found by the one during the pause.
+    Migrator.Result late =
+        migrator.runWhen(
+            "verified:", () -> execute(target, "INSERT INTO a VALUES (9, 9)"), "cutover");
+    assertEquals(1, late.code());
+    assertTrue(late.output().contains("key (id) = (9): only in the target"), late.output());
+    execute(source, "INSERT INTO b VALUES (1)");
+    migrator.succeeds("cutover --no-verify");
+    execute(
+        target, "UPDATE a SET n = 4;\nDELETE FROM b WHERE id = 2;\nCREATE TABLE refund (n INT)");
+    migrator.fails("rollback", "table refund was created in the target");
+    migrator.fails(
+        "rollback --exclude refund", "key (id) = (9): writing it back has changed 0 rows");
+    migrator.succeeds("recopy --table a");
+    migrator.succeeds("rollback", "no differences");
+    execute(source, "INSERT INTO a VALUES (5, 5)");
+    migrator.succeeds("finish");
+    assertEquals(5, PlainJdbc.assertEqualRows(source, target));
+    assertEquals("[4]", query(target, "SELECT COUNT(*) FROM v"));
+    assertEquals("[0]", query(source, leftovers()));
+  }
+
   /** Copies rows, follows changes, and writes back those of the target, verifying each time. */
   static void roundTrip(Migrator migrator, String copy, String onSource, String onTarget)
       throws SQLException {

@@ -1,5 +1,6 @@
 package io.phenixdb.migration;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +25,23 @@ record Migrator(String source, String target) {
   record Result(int code, String output) {}
 
   Result run(String... arguments) {
-    StringWriter output = new StringWriter();
+    return runWhen("", () -> {}, arguments);
+  }
+
+  /** Runs the command, and lets it wait for some work as soon as it has printed a text. */
+  Result runWhen(String printed, SqlConnection.Work work, String... arguments) {
+    StringWriter output =
+        new StringWriter() {
+          private boolean done;
+
+          @Override
+          public void flush() {
+            if (!done && toString().contains(printed)) {
+              done = true;
+              assertDoesNotThrow(work::run);
+            }
+          }
+        };
     PrintWriter writer = new PrintWriter(output, true);
     return new Result(
         MigrateCommand.run(words(arguments), null, writer, writer), output.toString());

@@ -88,7 +88,7 @@ class Postgres18MigrationTest {
       schema.append(tables.get(i).replace("@", "t" + i));
       onSource.append(WRITES.replace("@", "t" + i));
       onTarget.append(
-          "DELETE FROM @ WHERE id = 2;\nINSERT INTO @ (id, n) VALUES (4, 4);\n"
+          "UPDATE @ SET n = n + 100;\nDELETE FROM @ WHERE id = 2;\nINSERT INTO @ (id, n) VALUES (4, 4);\n"
               .replace("@", "t" + i));
     }
     Migrator migrator = migrator("followed", schema.toString());

@@ -4,11 +4,13 @@ import static io.phenixdb.migration.Migrator.execute;
 import static io.phenixdb.migration.Migrator.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.phenixdb.integrations.testing.TestPostgres;
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -159,5 +161,108 @@ class PostgresMigrationTest extends LiveSourceSuite {
     new Migrator(bounds.source(), folder.resolve("text").toString())
         .succeeds("--as-text t.a", "no differences");
     assertEquals("[0]", query(bounds.source(), leftovers()));
+  }
+
+  @Test
+  void ddlThatKeepsNamesAndTypesStopsTheFollowerAndIsCopiedAgain() throws Exception {
+    Migrator migrator =
+        migrator(
+            "drift",
+            """
+            CREATE TYPE mood AS ENUM ('sad');
+            CREATE TABLE labelled (m mood PRIMARY KEY);
+            INSERT INTO labelled VALUES ('sad');
+            CREATE TABLE rebuilt AS SELECT 1 AS n;
+            CREATE TABLE rewritten AS SELECT 1 AS n;
+            CREATE TABLE readded AS SELECT 1 AS id, 1 AS n;
+            CREATE TABLE secured (n serial);
+            CREATE TABLE kept AS SELECT 1 AS n;
+            CREATE MATERIALIZED VIEW total AS SELECT sum(n) FROM kept\
+            """);
+    migrator.succeeds("copy");
+    String ddl =
+        """
+        DROP TABLE rebuilt; CREATE TABLE rebuilt AS SELECT 2 AS n; ALTER TYPE mood RENAME VALUE 'sad' TO 'glad'; \
+        ALTER TABLE rewritten ALTER n TYPE int USING n * 100; ALTER TABLE readded DROP n, ADD n int; \
+        ALTER TABLE secured ENABLE ROW LEVEL SECURITY; CREATE UNIQUE INDEX once ON secured (n); CREATE INDEX plain ON kept (n);
+        VACUUM FULL kept\
+        """;
+    String output =
+        migrator.runWhen("lag", () -> execute(migrator.source(), ddl), "follow").output();
+    for (String change :
+        List.of(
+            "rebuilt was replaced",
+            "enum mood has changed",
+            "rewritten were rewritten",
+            "column of readded was replaced",
+            "secured.enable was added",
+            "secured.once was added")) {
+      assertTrue(output.contains(change), output);
+    }
+    migrator.succeeds("recopy", "copying 5 of 6 chunks");
+    execute(migrator.source(), "UPDATE rebuilt SET n = 3;\nINSERT INTO kept VALUES (2)");
+    migrator.succeeds("cutover");
+    assertEquals(6, PlainJdbc.assertEqualRows(migrator.source(), migrator.target()));
+    assertEquals(
+        "[3, true]",
+        query(
+            migrator.target(),
+            "SELECT total.*, relrowsecurity FROM total, pg_class WHERE relname = 'secured'"));
+    migrator.succeeds("finish");
+    assertEquals("[0]", query(migrator.source(), leftovers()));
+  }
+
+  @Test
+  void namesCollationsKeysAndTriggersKeepTheirMeaning() throws Exception {
+    Migrator migrator =
+        migrator(
+            "meaning",
+            """
+            CREATE FUNCTION format(text, name, name) RETURNS text RETURN 'not the built-in one';
+            CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+            CREATE DOMAIN login AS text COLLATE any_case;
+            CREATE TABLE text (place int PRIMARY KEY DEFERRABLE, who login);
+            INSERT INTO text VALUES (1, 'Kim'), (2, 'Lee');
+            CREATE TABLE fired (n int);
+            CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO fired VALUES (1); RETURN NULL; END';
+            CREATE TRIGGER note AFTER INSERT ON text FOR EACH ROW EXECUTE FUNCTION note();
+            ALTER TABLE text ENABLE ALWAYS TRIGGER note\
+            """);
+    roundTrip(
+        migrator, "copy", "UPDATE text SET place = place + 1", "UPDATE text SET place = 5 - place");
+    assertEquals("[3]", query(migrator.target(), "SELECT place FROM text WHERE who = 'kim'"));
+    assertEquals(
+        "[A, 0]",
+        query(
+            migrator.source(),
+            "SELECT tgenabled, (SELECT count(*) FROM fired) FROM pg_trigger WHERE tgname = 'note'"));
+  }
+
+  @Test
+  void aPartitionWhoseBoundsNeedACollationIsNotTruncatedAlone() throws Exception {
+    execute(
+        server.url("postgres"),
+        "CREATE DATABASE words TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en'");
+    Migrator migrator = new Migrator(server.url("words"), "jdbc:phenix:" + folder.resolve("words"));
+    execute(
+        migrator.source(),
+        "CREATE TABLE t (w text) PARTITION BY RANGE (w); CREATE TABLE low PARTITION OF t FOR VALUES FROM (MINVALUE) TO ('m'); CREATE TABLE high PARTITION OF t DEFAULT");
+    migrator.succeeds("copy", "depend on a collation");
+    execute(migrator.source(), "TRUNCATE t; INSERT INTO t VALUES ('a'), ('Z')");
+    migrator.succeeds("follow --until-caught-up");
+    execute(migrator.source(), "TRUNCATE low");
+    migrator.fails("follow --until-caught-up", "partition low was truncated");
+    migrator.succeeds("abort");
+  }
+
+  @Test
+  void aMigrationWithoutStoredFactsGoesOnAndIsStillChecked() throws Exception {
+    Migrator migrator = migrator("earlier", "CREATE TABLE t (id int PRIMARY KEY)");
+    migrator.succeeds("copy");
+    execute(migrator.target(), "DELETE FROM phenix_migration.note WHERE kind = 'FACTS'");
+    execute(migrator.source(), "INSERT INTO t VALUES (1); ALTER TABLE t ENABLE ROW LEVEL SECURITY");
+    migrator.fails("cutover", "row security t.enable: missing");
+    migrator.succeeds("cutover --exclude t.enable", "1 rows, no differences");
+    migrator.succeeds("finish");
   }
 }

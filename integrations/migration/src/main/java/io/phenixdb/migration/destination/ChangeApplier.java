@@ -1,9 +1,8 @@
 package io.phenixdb.migration.destination;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.migration.model.Cascade;
 import io.phenixdb.migration.model.Change;
+import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
@@ -11,9 +10,12 @@ import io.phenixdb.migration.model.TableName;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +25,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeApplier implements ChangeSink {
   private final SqlConnection session;
-  private final List<Cascade> cascades;
+  private final Map<TableName, List<Cascade>> byParent;
+  private final Collator collator;
+  private final Map<Cascade, Spellings> spellings = new HashMap<>();
   private final Map<TableName, Table> tables = new HashMap<>();
   private final Map<Table, TableWriter> writers = new HashMap<>();
 
-  public ChangeApplier(SqlConnection session, List<Table> migrated, List<Cascade> cascades) {
+  /** What repeated actions have deleted. A DELETE of several tables logs such rows as well. */
+  private final Map<Table, Set<Row>> cascaded = new HashMap<>();
+
+  /** Gives strings equal keys if a collation of the source holds them equal. */
+  public interface Collator {
+    List<String> keys(String collation, List<String> strings) throws SQLException;
+  }
+
+  /** An applier for which changes of other than the migrated tables only set off their actions. */
+  public ChangeApplier(
+      SqlConnection session, List<Table> migrated, List<Cascade> cascades, Collator collator) {
     this.session = session;
-    this.cascades = cascades;
+    this.collator = collator;
+    this.byParent = cascades.stream().collect(Collectors.groupingBy(Cascade::parent));
     migrated.forEach(table -> tables.put(table.source(), table));
   }
 
@@ -38,18 +53,39 @@ public final class ChangeApplier implements ChangeSink {
   }
 
   @Override
+  public void begin() {
+    cascaded.clear();
+  }
+
+  @Override
   public void apply(Change change) throws SQLException {
+    Table table = change.table();
+    if (!(change instanceof Change.Delete delete)) {
+      cascaded.remove(table);
+    } else if (cascaded.getOrDefault(table, Set.of()).contains(table.identity(delete.before()))) {
+      return;
+    }
+    applyWithActions(change);
+  }
+
+  private void applyWithActions(Change change) throws SQLException {
+    if (tables.containsKey(change.table().source())) {
+      write(change);
+    }
+    spellings.values().forEach(each -> each.observe(change));
+    if (change instanceof Change.Update update) {
+      cascade(change, update.before(), update.after());
+    } else if (change instanceof Change.Delete delete) {
+      cascade(change, delete.before(), null);
+    }
+  }
+
+  private void write(Change change) throws SQLException {
     TableWriter writer = writer(change.table());
     switch (change) {
       case Change.Insert insert -> writer.insert(insert.row());
-      case Change.Update update -> {
-        writer.update(update);
-        cascade(change, update.before(), update.after());
-      }
-      case Change.Delete delete -> {
-        writer.delete(delete.before());
-        cascade(change, delete.before(), null);
-      }
+      case Change.Update update -> writer.update(update);
+      case Change.Delete delete -> writer.delete(delete.before());
       case Change.Truncate truncate -> {
         writer.flush();
         // TRUNCATE would refuse a table that a foreign key references.
@@ -59,7 +95,7 @@ public final class ChangeApplier implements ChangeSink {
   }
 
   private void cascade(Change change, Row before, @Nullable Row after) throws SQLException {
-    for (Cascade cascade : cascades) {
+    for (Cascade cascade : byParent.getOrDefault(change.table().source(), List.of())) {
       Cascade.Action action = cascade.actionFor(change);
       if (action == Cascade.Action.NONE) {
         continue;
@@ -73,19 +109,51 @@ public final class ChangeApplier implements ChangeSink {
           action == Cascade.Action.SET_NULL
               ? new Row(new String[referenced.length])
               : after == null ? null : after.select(referenced);
-      applyToChildren(cascade, old, replacement);
+      for (Row spelling : spellings(cascade, old)) {
+        if (!spelling.equals(replacement)) {
+          applyToChildren(cascade, spelling, replacement);
+        }
+      }
     }
+  }
+
+  private Table child(Cascade cascade) {
+    Table child = tables.get(cascade.child());
+    if (child == null) {
+      throw new MigrationException(
+          "a change of table %s cascades through the excluded table %s, whose rows the log omits. %s"
+              .formatted(
+                  cascade.parent(), cascade.child(), MigrationException.recopy(cascade.child())));
+    }
+    return child;
+  }
+
+  private List<Row> spellings(Cascade cascade, Row value) throws SQLException {
+    if (cascade.collations().stream().allMatch(String::isEmpty)) {
+      return List.of(value);
+    }
+    flush();
+    return spellings
+        .computeIfAbsent(
+            cascade,
+            _ -> new Spellings(cascade, child(cascade), tables.get(cascade.parent()), collator))
+        .of(value, session);
   }
 
   /** Takes one row at a time, because a nested action can change the other ones. */
   private void applyToChildren(Cascade cascade, Row old, @Nullable Row replacement)
       throws SQLException {
-    Table child = requireNonNull(tables.get(cascade.child()));
+    Table child = child(cascade);
     int[] referencing = child.positions(cascade.childColumns());
     Optional<Row> found;
     while ((found = writer(child).find(referencing, old)).isPresent()) {
       Row row = found.get();
-      apply(
+      if (replacement == null) {
+        cascaded.computeIfAbsent(child, _ -> new HashSet<>()).add(child.identity(row));
+      } else {
+        cascaded.remove(child);
+      }
+      applyWithActions(
           replacement == null
               ? new Change.Delete(child, row, true)
               : new Change.Update(

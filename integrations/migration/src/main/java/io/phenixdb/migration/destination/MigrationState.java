@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,18 @@ public final class MigrationState {
     EXCLUDED,
     /** For each table: its name, then its layout, one fact a line. */
     LAYOUT,
+    /** The facts about the source's schema, one a line. They contain translated statements. */
+    FACTS,
+    /**
+     * Present if the release that began the migration stored no facts, and translated differently.
+     */
+    ADOPTED,
+    /** Present after the step recopy: definitions may exist without being listed as created. */
+    RECOPIED,
+    /** The tables whose changes are ignored up to the next snapshot of the copy. */
+    UNFOLLOWED,
+    /** The positions in the log at which the user has chosen to ignore what is not understood. */
+    SKIPPED,
     /** The statements of the definitions that exist in the target. */
     CREATED,
     UNDO_CHANGE_LOG,
@@ -139,6 +153,17 @@ public final class MigrationState {
     }
   }
 
+  /** Adds the texts that are not there yet. */
+  public void merge(Note kind, Collection<String> texts) throws SQLException {
+    Set<String> added = new TreeSet<>(texts);
+    notes(kind).forEach(added::remove);
+    add(kind, added);
+  }
+
+  public boolean has(Note kind) throws SQLException {
+    return !notes(kind).isEmpty();
+  }
+
   public void clear(Note kind) throws SQLException {
     session.execute("DELETE FROM phenix_migration.note WHERE kind = ?", kind.name());
   }
@@ -185,5 +210,9 @@ public final class MigrationState {
     session.execute(
         "UPDATE phenix_migration.chunk SET done = FALSE WHERE table_name = ?",
         table.source().sql());
+  }
+
+  public void removeChunk(Chunk chunk) throws SQLException {
+    session.execute("DELETE FROM phenix_migration.chunk WHERE id = ?", chunk.id());
   }
 }

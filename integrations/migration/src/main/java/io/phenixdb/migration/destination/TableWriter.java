@@ -47,25 +47,7 @@ final class TableWriter implements AutoCloseable {
     this.session = session;
     this.table = table;
     String from = table.only() + table.target().sql();
-    List<Column> identifying =
-        Arrays.stream(table.identifying()).mapToObj(table.columns()::get).toList();
-    // Without a key, texts are compared: equality may ignore differences, such as that of 1.0 and
-    // 1.00.
-    this.identified =
-        table.hasKey()
-            ? SqlText.join(
-                identifying,
-                column -> SqlText.identifier(column.name()) + " = " + parameter(column),
-                " AND ")
-            : "ctid = (SELECT ctid FROM %s WHERE %s LIMIT 1)"
-                .formatted(
-                    from,
-                    SqlText.join(
-                        identifying,
-                        column ->
-                            "%s::text IS NOT DISTINCT FROM %s::text"
-                                .formatted(SqlText.identifier(column.name()), parameter(column)),
-                        " AND "));
+    this.identified = condition(from);
     this.delete = "DELETE FROM " + from + " WHERE " + identified;
     this.insert =
         "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
@@ -73,6 +55,42 @@ final class TableWriter implements AutoCloseable {
                 table.target().sql(),
                 SqlText.identifiers(table.columnNames()),
                 SqlText.markers(table.columns().size()));
+  }
+
+  /** Whether rows can have equal keys, at least within a transaction. */
+  private boolean isAmbiguous() {
+    return !table.hasKey() || !table.shape().keyTiming().isEmpty();
+  }
+
+  /** The condition for one row, whose parameters are its {@link #identity}. */
+  private String condition(String from) {
+    List<String> parts = new ArrayList<>();
+    if (table.hasKey()) {
+      Arrays.stream(table.identifying())
+          .mapToObj(table.columns()::get)
+          .forEach(
+              column -> parts.add(SqlText.identifier(column.name()) + " = " + parameter(column)));
+    }
+    if (!isAmbiguous()) {
+      return String.join(" AND ", parts);
+    }
+    // Texts are compared, because equality may ignore differences, such as that of 1.0 and 1.00.
+    table
+        .columns()
+        .forEach(column ->
+            parts.add(
+                "%s::text COLLATE \"C\" IS NOT DISTINCT FROM %s::text"
+                    .formatted(SqlText.identifier(column.name()), parameter(column))));
+    return "ctid = (SELECT ctid FROM %s WHERE %s LIMIT 1)"
+        .formatted(from, String.join(" AND ", parts));
+  }
+
+  private List<@Nullable String> identity(Row row) {
+    List<@Nullable String> values = new ArrayList<>(table.identity(row).values());
+    if (table.hasKey() && isAmbiguous()) {
+      values.addAll(row.values());
+    }
+    return values;
   }
 
   private static String parameter(Column column) {
@@ -84,7 +102,7 @@ final class TableWriter implements AutoCloseable {
   }
 
   void delete(Row before) throws SQLException {
-    add(delete, before, table.identity(before).values());
+    add(delete, before, identity(before));
   }
 
   void update(Change.Update change) throws SQLException {
@@ -92,15 +110,16 @@ final class TableWriter implements AutoCloseable {
     BitSet assigned = new BitSet();
     assigned.set(0, table.columns().size());
     assigned.andNot(change.omitted());
-    if (key.equals(table.identity(change.after()))) {
+    // An update that assigns nothing else still has to find its row.
+    if (key.equals(table.identity(change.after())) && assigned.cardinality() > key.size()) {
       Arrays.stream(table.identifying()).forEach(assigned::clear);
     }
     if (assigned.stream().anyMatch(position -> table.columns().get(position).isAlwaysIdentity())) {
       replace(change);
-    } else if (!assigned.isEmpty()) {
+    } else {
       List<@Nullable String> parameters =
           new ArrayList<>(change.after().select(assigned.stream().toArray()).values());
-      parameters.addAll(key.values());
+      parameters.addAll(identity(change.before()));
       add(updates.computeIfAbsent(assigned, this::updateSql), change.after(), parameters);
     }
   }
@@ -139,12 +158,12 @@ final class TableWriter implements AutoCloseable {
               + " = "
               + SqlText.literal(values.text(i)));
     }
-    List<String> lines = new ArrayList<>();
+    List<Row> rows = new ArrayList<>();
     Target.read(
         session,
         Target.allRows(table) + " WHERE " + String.join(" AND ", conditions) + " LIMIT 1",
-        lines::add);
-    return lines.stream().findFirst().map(Row::ofCopyLine);
+        rows::add);
+    return rows.stream().findFirst();
   }
 
   /** Adds a statement to the batch. The row is for error messages. */
@@ -180,13 +199,20 @@ final class TableWriter implements AutoCloseable {
     } catch (SQLException e) {
       String state = String.valueOf(e.getSQLState());
       if (state.startsWith("22") || state.startsWith("23") || state.startsWith("54")) {
-        throw explain(e);
+        throw explain(e).inLogOf(table);
       }
       throw e;
     }
     for (int i = 0; i < counts.length; i++) {
       if (counts[i] == 0) {
         throw missing(batch.get(i));
+      } else if (counts[i] != 1) {
+        throw new MigrationException(
+            "%s: the change matches %d rows of the target. %s"
+                .formatted(
+                    table.describe(batch.get(i)),
+                    counts[i],
+                    MigrationException.recopy(table.source())));
       }
     }
     batch.clear();
@@ -196,7 +222,8 @@ final class TableWriter implements AutoCloseable {
   private MigrationException missing(Row row) {
     return new MigrationException(
         table.describe(row)
-            + ": the source has changed a row that the target lacks. Insert it into the target, and run the step again.");
+            + ": the source has changed a row that the target lacks. "
+            + MigrationException.recopy(table.source()));
   }
 
   /** Finds the row and the column that a failure is about. */

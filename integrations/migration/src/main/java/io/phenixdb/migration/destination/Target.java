@@ -1,6 +1,8 @@
 package io.phenixdb.migration.destination;
 
 import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.RowConsumer;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
@@ -10,7 +12,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.function.Consumer;
 
 /**
  * The PhenixDB database of a migration. It keeps an embedded database open until it is closed.
@@ -56,6 +57,8 @@ public final class Target implements AutoCloseable {
           "SET search_path = 'public'",
           "SET timezone = 'UTC'",
           "SET intervalstyle = 'postgres'",
+          "SET datestyle = 'ISO, YMD'",
+          "SET bytea_output = 'hex'",
           "SET statement_timeout = 0",
           "SET idle_in_transaction_session_timeout = 0",
           "SET synchronous_commit = 'on'",
@@ -117,14 +120,14 @@ public final class Target implements AutoCloseable {
         .formatted(SqlText.identifiers(table.columnNames()), table.only(), table.target().sql());
   }
 
-  /** Streams the rows of a query as lines of the text format of {@code COPY}. */
-  public static void read(SqlConnection session, String query, Consumer<String> lines)
+  /** Streams the rows of a query in PostgreSQL's text form. */
+  public static void read(SqlConnection session, String query, RowConsumer rows)
       throws SQLException {
     try (Statement statement = session.jdbc().createStatement()) {
       statement.setEscapeProcessing(false);
       ResultSet result = statement.executeQuery("COPY (" + query + ") TO STDOUT");
       while (result.next()) {
-        lines.accept(result.getString(1));
+        rows.accept(Row.ofCopyLine(result.getString(1)));
       }
     }
   }

@@ -5,12 +5,15 @@ import java.util.List;
 /**
  * The referential actions of a foreign key, for a source whose change log omits their effects.
  * Tables have their source names, and columns their target names.
+ *
+ * @param collations by which the source compares each column; empty for one that is no string
  */
 public record Cascade(
     TableName parent,
     List<String> parentColumns,
     TableName child,
     List<String> childColumns,
+    List<String> collations,
     Action onDelete,
     Action onUpdate) {
 

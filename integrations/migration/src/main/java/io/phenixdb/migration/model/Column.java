@@ -27,13 +27,18 @@ public record Column(
    */
   public record Type(String sql, ValueKind kind, boolean differs) {
     /** Stores the source's text of any value. */
-    public static final Type TEXT = new Type("text", ValueKind.EXACT, true);
+    public static final Type TEXT = new Type("text", ValueKind.PRINTED, true);
 
     private static final Type NONE = new Type("", ValueKind.EXACT, false);
 
     /** The type as a cast names it. */
     public String withoutCollation() {
       return sql.split(" COLLATE ", 2)[0];
+    }
+
+    /** The type that stores the text of these values. */
+    public Type asText() {
+      return kind.isCanonical() ? TEXT : changed("text", kind);
     }
 
     public static Type same(String sql, ValueKind kind) {

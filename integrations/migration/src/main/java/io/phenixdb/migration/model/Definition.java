@@ -1,6 +1,9 @@
 package io.phenixdb.migration.model;
 
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,21 @@ public record Definition(
   /** The kinds that tables can depend on. The others are created after the rows. */
   private static final Set<String> EARLY =
       Set.of("schema", "collation", "enum", "type", "domain", "sequence", "function");
+
+  private static final Pattern CREATION =
+      Pattern.compile(
+          "CREATE (?:OR REPLACE )?(TABLE|MATERIALIZED VIEW|VIEW|TYPE|DOMAIN|SEQUENCE|COLLATION|FUNCTION|PROCEDURE) ((?:\"[^\"]*\"|[^\\s(\"])+)");
+
+  /** An object of a schema, as SQL names it. */
+  public record Created(String keyword, String name) {}
+
+  /** What a statement creates, unless that is a part of a table. */
+  public static Optional<Created> createdBy(String sql) {
+    Matcher found = CREATION.matcher(sql);
+    return found.lookingAt()
+        ? Optional.of(new Created(found.group(1), found.group(2)))
+        : Optional.empty();
+  }
 
   public static Definition of(String kind, String name, String sql) {
     return new Definition(kind, name, null, sql, "");

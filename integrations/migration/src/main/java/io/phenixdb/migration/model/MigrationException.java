@@ -28,7 +28,21 @@ public final class MigrationException extends RuntimeException {
   public static MigrationException altered(TableName table, String how) {
     return new MigrationException(
         "table %s was altered on the source during the migration: %s. %s"
-            .formatted(table, how, START_AGAIN));
+            .formatted(table, how, recopy(table)));
+  }
+
+  /** The remedy when one table is out of step. */
+  public static String recopy(TableName table) {
+    return "Run the step recopy with --table " + table + ".";
+  }
+
+  /** This failure of a change in the log, which only a new copy of its table gets past. */
+  public MigrationException inLogOf(Table table) {
+    return new MigrationException(
+        getMessage()
+            + ". Correct the row on the source if it is still there. "
+            + recopy(table.source()),
+        getCause());
   }
 
   /** The first line of a database's message, without the position in the statement. */

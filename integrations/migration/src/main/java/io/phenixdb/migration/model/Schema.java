@@ -8,6 +8,7 @@ import java.util.List;
  * afterwards.
  *
  * @param tables each after the tables that it inherits from
+ * @param facts what must not change, beside what the tables and definitions say
  * @param warnings differences that concern no single object
  */
 public record Schema(
@@ -15,10 +16,12 @@ public record Schema(
     List<Definition> definitions,
     List<Sequence> sequences,
     List<Cascade> cascades,
+    List<Fact> facts,
     List<String> warnings) {
 
   public Schema() {
     this(
+        new ArrayList<>(),
         new ArrayList<>(),
         new ArrayList<>(),
         new ArrayList<>(),

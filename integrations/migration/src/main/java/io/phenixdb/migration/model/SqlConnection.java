@@ -3,6 +3,7 @@ package io.phenixdb.migration.model;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -68,6 +69,18 @@ public final class SqlConnection implements AutoCloseable {
   /** Runs a query and returns its first column. */
   public List<String> texts(String sql, @Nullable Object... parameters) throws SQLException {
     return rows(sql, parameters).stream().map(row -> row.text(0)).toList();
+  }
+
+  /** The names of the columns of a table, which is given as SQL. */
+  public List<String> columns(String table) throws SQLException {
+    try (Statement statement = run("SELECT * FROM " + table + " WHERE 1 = 0", new Object[0])) {
+      ResultSetMetaData metadata = statement.getResultSet().getMetaData();
+      List<String> names = new ArrayList<>();
+      for (int i = 1; i <= metadata.getColumnCount(); i++) {
+        names.add(metadata.getColumnLabel(i));
+      }
+      return names;
+    }
   }
 
   /** Without parameters, question marks and braces in the text have no special meaning. */

@@ -2,6 +2,7 @@ package io.phenixdb.migration.model;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +23,28 @@ public final class Table {
    *
    * @param keyName the name of the primary key constraint, or empty
    * @param key the target's names of the primary key's columns
+   * @param keyTiming its {@code DEFERRABLE} clause with a leading space, or empty
    * @param suffix what follows the columns in {@code CREATE TABLE}
    * @param partitions all partitions, each after its parent
    */
-  public record Shape(String keyName, List<String> key, String suffix, List<Partition> partitions) {
+  public record Shape(
+      String keyName,
+      List<String> key,
+      String keyTiming,
+      String suffix,
+      List<Partition> partitions) {
     public static Shape withKey(List<String> key) {
-      return new Shape("", key, "", List.of());
+      return new Shape("", key, "", "", List.of());
     }
   }
 
-  /** A partition and the statement that creates it. */
-  public record Partition(TableName name, String sql) {}
+  /**
+   * A partition and the statement that creates it.
+   *
+   * @param leaf whether it stores rows itself
+   * @param sameRows whether its bounds select the same rows in the target
+   */
+  public record Partition(TableName name, String sql, boolean leaf, boolean sameRows) {}
 
   public Table(TableName source, TableName target, List<Column> declared, Shape shape) {
     this(source, target, declared, shape, declared.stream().filter(c -> !c.isGenerated()).toList());
@@ -63,6 +75,20 @@ public final class Table {
     return new Table(source, target, declared, shape, inTarget());
   }
 
+  /** The same table, with rows that have only the columns with these target names. */
+  public Table withOnly(Collection<String> names) {
+    return new Table(
+        source,
+        target,
+        declared,
+        shape,
+        declared.stream().filter(column -> names.contains(column.name())).toList());
+  }
+
+  public Shape shape() {
+    return shape;
+  }
+
   private List<Column> inTarget() {
     return declared.stream().filter(column -> !column.isLeftOut()).toList();
   }
@@ -77,6 +103,13 @@ public final class Table {
 
   public List<Partition> partitions() {
     return shape.partitions();
+  }
+
+  /** The source's relations that store the rows. */
+  public List<TableName> leaves() {
+    return shape.suffix().startsWith("PARTITION BY")
+        ? partitions().stream().filter(Partition::leaf).map(Partition::name).toList()
+        : List.of(source);
   }
 
   /** All columns of the source, including generated ones. */
@@ -126,7 +159,8 @@ public final class Table {
           (name.isEmpty() ? "" : "CONSTRAINT " + SqlText.identifier(name) + " ")
               + "PRIMARY KEY ("
               + SqlText.identifiers(shape.key())
-              + ")");
+              + ")"
+              + shape.keyTiming());
     }
     return "CREATE TABLE %s (%s) %s"
         .formatted(target.sql(), String.join(", ", parts), shape.suffix());

@@ -15,6 +15,8 @@ public enum ValueKind {
   UUID,
   /** Source and target print equal values identically. */
   EXACT,
+  /** The target stores the source's text of a value of another type. */
+  PRINTED,
   DECIMAL,
   REAL,
   DOUBLE,
@@ -38,7 +40,7 @@ public enum ValueKind {
 
   /** Whether equal values have equal texts. */
   public boolean isCanonical() {
-    return this == INTEGER || this == UUID || this == EXACT;
+    return this == INTEGER || this == UUID || this == EXACT || this == PRINTED;
   }
 
   private String canonicalLarge(String text) {
@@ -51,7 +53,7 @@ public enum ValueKind {
   public String canonical(String text) {
     try {
       return switch (this) {
-        case INTEGER, UUID, EXACT -> text;
+        case INTEGER, UUID, EXACT, PRINTED -> text;
         case DECIMAL -> new BigDecimal(text).stripTrailingZeros().toPlainString();
         case REAL -> Float.toString(Float.parseFloat(text) + 0f);
         case DOUBLE -> Double.toString(Double.parseDouble(text) + 0d);

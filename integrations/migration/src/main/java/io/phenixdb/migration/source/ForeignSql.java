@@ -4,6 +4,7 @@ import io.phenixdb.migration.model.SqlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -12,6 +13,8 @@ import java.util.regex.Pattern;
  */
 public final class ForeignSql {
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+  private static final Pattern EXECUTED_COMMENT = Pattern.compile("/\\*M?!\\d*");
 
   private final Dialect dialect;
   private final String defaultSchema;
@@ -53,7 +56,7 @@ public final class ForeignSql {
     return PLAIN_NAME.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
   }
 
-  /** The tokens, with a space in place of each comment. */
+  /** The tokens, with a space in place of each comment that the source does not execute. */
   public List<Token> tokens(String sql) {
     List<Token> tokens = new ArrayList<>();
     for (int at = 0; at < sql.length(); ) {
@@ -71,12 +74,15 @@ public final class ForeignSql {
       return quoted(sql, start, tokens);
     }
     int end = start + 1;
-    if (sql.startsWith("/*", start)
-        || sql.startsWith("-- ", start)
-        || (sql.startsWith("--", start) && dialect != Dialect.MYSQL)) {
+    if (startsComment(sql, start)) {
       String closing = first == '/' ? "*/" : "\n";
-      int found = sql.indexOf(closing, start + 2);
+      int found = sql.indexOf(closing, start + (first == '#' ? 1 : 2));
       tokens.add(new Token(Kind.SPACE, " "));
+      Matcher executed = EXECUTED_COMMENT.matcher(sql).region(start, sql.length());
+      if (dialect == Dialect.MYSQL && executed.lookingAt()) {
+        tokens.addAll(tokens(sql.substring(executed.end(), found < 0 ? sql.length() : found)));
+        tokens.add(new Token(Kind.SPACE, " "));
+      }
       return found < 0 ? sql.length() : found + closing.length();
     }
     while (isWordPart(first) && end < sql.length() && isWordPart(sql.charAt(end))) {
@@ -88,8 +94,19 @@ public final class ForeignSql {
     return end;
   }
 
+  private boolean startsComment(String sql, int at) {
+    boolean mySql = dialect == Dialect.MYSQL;
+    return sql.startsWith("/*", at)
+        || (mySql && sql.charAt(at) == '#')
+        || (sql.startsWith("--", at)
+            && (!mySql || at + 2 == sql.length() || sql.charAt(at + 2) <= ' '));
+  }
+
   private static boolean isWordPart(char character) {
-    return Character.isLetterOrDigit(character) || character == '_' || character == '$';
+    return character > Byte.MAX_VALUE
+        || Character.isLetterOrDigit(character)
+        || character == '_'
+        || character == '$';
   }
 
   private int quoted(String sql, int start, List<Token> tokens) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a snapshot with ordinary queries. A subclass converts the values. */
 public abstract class JdbcReader implements Snapshot.Reader {
-  private static final int FETCH_ROWS = 256;
+  public static final int FETCH_ROWS = 256;
 
   protected final SqlConnection connection;
 
@@ -88,7 +88,8 @@ public abstract class JdbcReader implements Snapshot.Reader {
     }
   }
 
-  private static Row row(Table table, List<ValueReader> readers, ResultSet result)
+  /** Reads the current row, and names it if a value is refused. */
+  public static Row row(Table table, List<ValueReader> readers, ResultSet result)
       throws SQLException {
     @Nullable String[] values = new String[readers.size()];
     int bad = -1;

@@ -26,6 +26,9 @@ public record Snapshot(List<Reader> readers, long position) implements AutoClose
 
     void read(Table table, KeyRange range, RowSink sink) throws SQLException;
 
+    /** The independent view of the same snapshot. */
+    Audit audit();
+
     @Override
     void close();
   }

@@ -30,6 +30,12 @@ public interface Source {
   /** Why the changes of these tables cannot be followed, or nothing if they can. */
   Optional<String> followObstacle(List<Table> tables) throws SQLException;
 
+  /** Why a cutover is not possible although the tables can be followed, or nothing. */
+  Optional<String> cutoverObstacle(List<Table> tables) throws SQLException;
+
+  /** What a followed migration of these tables changes on the source, for the plan. */
+  List<String> effects(List<Table> tables) throws SQLException;
+
   /** The change log for the migration with this name, if there is no obstacle. */
   ChangeLog changeLog(String migration, List<Table> tables);
 

@@ -19,10 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Standby {
 
-  /** Fails if the user lacks a privilege that writing back needs. */
-  void checkPrivileges() throws SQLException;
-
-  /** The statements that undo what {@link #prepare} changes in the application's objects. */
+  /**
+   * The statements that undo what {@link #suspendTriggers} changes in the application's objects.
+   */
   List<String> undoStatements() throws SQLException;
 
   /** Refuses writes. On return, every transaction that has written to the tables has ended. */
@@ -30,6 +29,9 @@ public interface Standby {
 
   /** Gets ready to receive the target's commits after a position of the change feed. */
   void prepare(long feedPosition) throws SQLException;
+
+  /** Keeps the application's triggers from firing on the rows that are written back. */
+  void suspendTriggers() throws SQLException;
 
   Writer writer() throws SQLException;
 
@@ -48,6 +50,7 @@ public interface Standby {
 
     private final SqlConnection connection;
     private final String positionTable;
+    private int batchRows = BATCH_ROWS;
 
     protected Writer(SqlConnection connection, String positionTable) {
       this.connection = connection;
@@ -59,6 +62,9 @@ public interface Standby {
 
     protected abstract String insertSql(Table table);
 
+    /** The table as {@code DELETE FROM} names it. */
+    protected abstract String from(Table table);
+
     protected abstract void bind(
         PreparedStatement statement, int index, Column column, @Nullable String value)
         throws SQLException;
@@ -68,15 +74,31 @@ public interface Standby {
       return connection.row("SELECT commit_id FROM " + positionTable).number(0);
     }
 
-    /** Commits the work together with the step from one position to the next. */
+    /** Commits the work together with the step from one position to the next. It may run twice. */
     public final void advance(long from, long to, SqlConnection.Work work) throws SQLException {
-      connection.transaction(() -> {
-        String sql = "UPDATE " + positionTable + " SET commit_id = ? WHERE commit_id = ?";
-        if (connection.execute(sql, to, from) != 1) {
-          throw new MigrationException("another process is writing back to the source");
+      SqlConnection.Work whole =
+          () -> {
+            String sql = "UPDATE " + positionTable + " SET commit_id = ? WHERE commit_id = ?";
+            if (connection.execute(sql, to, from) != 1) {
+              throw new MigrationException("another process is writing back to the source");
+            }
+            work.run();
+          };
+      try {
+        connection.transaction(whole);
+      } catch (SQLException e) {
+        if (MigrationException.isConnectionFailure(e)) {
+          throw e;
         }
-        work.run();
-      });
+        batchRows = 1; // The drivers do not tell reliably which row of a batch has failed.
+        connection.transaction(whole);
+      } finally {
+        batchRows = BATCH_ROWS;
+      }
+    }
+
+    public final void deleteAll(Table table) throws SQLException {
+      connection.execute("DELETE FROM " + from(table));
     }
 
     public final void delete(Table table, List<Row> rows) throws SQLException {
@@ -89,28 +111,25 @@ public interface Standby {
 
     private void write(Table table, String sql, int[] positions, List<Row> rows)
         throws SQLException {
-      for (int from = 0; from < rows.size(); from += BATCH_ROWS) {
-        List<Row> batch = rows.subList(from, Math.min(rows.size(), from + BATCH_ROWS));
-        if (attempt(table, sql, positions, batch) == null) {
-          continue;
-        }
-        // The drivers do not tell reliably which row of a batch has failed.
-        for (Row row : batch) {
-          SQLException failure = attempt(table, sql, positions, List.of(row));
-          if (failure != null) {
+      for (int from = 0; from < rows.size(); from += batchRows) {
+        List<Row> batch = rows.subList(from, Math.min(rows.size(), from + batchRows));
+        int[] counts = execute(table, sql, positions, batch);
+        for (int i = 0; i < batch.size(); i++) {
+          if (counts[i] != 1) {
             throw new MigrationException(
-                "the source refuses %s: %s. Correct the row in the target, and run the step again."
-                    .formatted(table.describe(row), MigrationException.reason(failure)),
-                failure);
+                "%s: writing it back has changed %d rows of the source, not one. %s"
+                    .formatted(
+                        table.describe(batch.get(i)),
+                        counts[i],
+                        MigrationException.recopy(table.source())));
           }
         }
       }
     }
 
-    /** Writes all rows, or none and returns the failure. */
-    private @Nullable SQLException attempt(Table table, String sql, int[] positions, List<Row> rows)
+    /** Returns the update count for each row. */
+    private int[] execute(Table table, String sql, int[] positions, List<Row> rows)
         throws SQLException {
-      connection.execute("SAVEPOINT batch");
       try (PreparedStatement statement = connection.jdbc().prepareStatement(sql)) {
         for (Row row : rows) {
           for (int i = 0; i < positions.length; i++) {
@@ -118,13 +137,19 @@ public interface Standby {
           }
           statement.addBatch();
         }
-        statement.executeBatch();
+        return statement.executeBatch();
       } catch (SQLException e) {
-        connection.execute("ROLLBACK TO SAVEPOINT batch");
-        return Objects.requireNonNullElse(e.getNextException(), e);
+        if (rows.size() > 1 || MigrationException.isConnectionFailure(e)) {
+          throw e;
+        }
+        throw new MigrationException(
+            "the source refuses %s: %s. Correct the row in the target, and run the step again, or the step recopy with --table %s."
+                .formatted(
+                    table.describe(rows.getFirst()),
+                    MigrationException.reason(Objects.requireNonNullElse(e.getNextException(), e)),
+                    table.source()),
+            e);
       }
-      connection.execute("RELEASE SAVEPOINT batch");
-      return null;
     }
 
     @Override

@@ -65,6 +65,11 @@ public record TableDefinitions(Table table) {
    *     key), the rule for updates and the rule for deletes
    */
   public Definition foreignKey(String name, TableName parent, List<Row> parts) {
+    return foreignKey(name, parent, parts, false);
+  }
+
+  /** A foreign key that may be checked only at the commit. */
+  public Definition foreignKey(String name, TableName parent, List<Row> parts, boolean deferred) {
     Row first = parts.getFirst();
     String referenced = columns(parts.stream().map(part -> part.text(1)).toList());
     // Validating as an action of its own only reads the rows. A plain ADD rewrites them.
@@ -78,7 +83,7 @@ public record TableDefinitions(Table table) {
                 parent.sql(),
                 first.get(1) == null ? "" : "(" + referenced + ")",
                 first.text(2),
-                first.text(3)));
+                first.text(3) + (deferred ? " DEFERRABLE INITIALLY DEFERRED" : "")));
   }
 
   /** A trigger, with its function, that assigns columns of the new row. */

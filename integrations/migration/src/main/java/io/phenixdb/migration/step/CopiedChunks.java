@@ -14,7 +14,6 @@ import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,18 +27,19 @@ import java.util.stream.Collectors;
 final class CopiedChunks implements ChangeSink {
   private final ChangeApplier applier;
   private final MigrationState state;
-  private final Plan plan;
+  private final List<Cascade> cascades;
   private final Map<Table, List<KeyRange>> copied = new HashMap<>();
 
-  CopiedChunks(SqlConnection session, Plan plan) throws SQLException {
-    this.applier = new ChangeApplier(session, plan.tables(), List.of());
+  CopiedChunks(SqlConnection session, List<Table> tables, List<Cascade> cascades)
+      throws SQLException {
+    this.applier = new ChangeApplier(session, tables, List.of(), (_, strings) -> strings);
     this.state = new MigrationState(session);
-    this.plan = plan;
+    this.cascades = cascades;
     Map<String, List<MigrationState.Chunk>> done =
         state.chunks().stream()
             .filter(MigrationState.Chunk::done)
             .collect(Collectors.groupingBy(MigrationState.Chunk::table));
-    for (Table table : plan.tables()) {
+    for (Table table : tables) {
       copied.put(
           table,
           done.getOrDefault(table.source().sql(), List.of()).stream()
@@ -49,7 +49,8 @@ final class CopiedChunks implements ChangeSink {
   }
 
   private boolean isCopied(Table table, Row row) {
-    return requireNonNull(copied.get(table)).stream().anyMatch(range -> range.contains(table, row));
+    return copied.getOrDefault(table, List.of()).stream()
+        .anyMatch(range -> range.contains(table, row));
   }
 
   @Override
@@ -62,10 +63,10 @@ final class CopiedChunks implements ChangeSink {
       case Change.Update update -> update(update);
       case Change.Truncate _ -> applier.apply(change);
     }
-    Set<TableName> affected = new HashSet<>();
-    for (Cascade cascade : plan.cascades()) {
+
+    for (Cascade cascade : cascades) {
       if (cascade.actionFor(change) != Cascade.Action.NONE) {
-        discardWithDescendants(cascade.child(), affected);
+        discardWithDescendants(cascade.child());
       }
     }
   }
@@ -84,18 +85,11 @@ final class CopiedChunks implements ChangeSink {
   }
 
   /** A referential action can pass through rows that the target does not have yet. */
-  private void discardWithDescendants(TableName name, Set<TableName> affected) throws SQLException {
-    if (!affected.add(name)) {
-      return;
-    }
-    for (Table table : plan.tables()) {
-      if (table.source().equals(name)) {
+  private void discardWithDescendants(TableName name) throws SQLException {
+    Set<TableName> affected = Cascades.withDescendants(Set.of(name), cascades);
+    for (Table table : List.copyOf(copied.keySet())) {
+      if (affected.contains(table.source())) {
         discard(table);
-      }
-    }
-    for (Cascade cascade : plan.cascades()) {
-      if (cascade.parent().equals(name) && cascade.isActive()) {
-        discardWithDescendants(cascade.child(), affected);
       }
     }
   }

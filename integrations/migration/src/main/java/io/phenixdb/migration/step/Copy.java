@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /**
  * The step copy. It can be killed at any moment and run again.
@@ -37,6 +38,8 @@ import java.util.concurrent.atomic.LongAdder;
  * </ol>
  */
 final class Copy {
+  private static final Set<String> DUPLICATE = Set.of("42P07", "42710", "42723");
+
   private final Migration migration;
   private final Options options;
   private final SqlConnection control;
@@ -72,8 +75,10 @@ final class Copy {
             MigrationState.Phase.COPYING,
             followed,
             Snapshot.NO_POSITION);
+    Set<String> excluded = steps.options().excluded();
+    Baseline baseline = Baseline.of(plan.schema(), excluded);
     Migration migration =
-        new Migration(steps.source(), target, status, plan, List.of(), steps.out());
+        new Migration(steps, status, plan, baseline, Drift.of(baseline, plan.schema(), excluded));
     List<String> undo = followed ? migration.changeLog().undoStatements() : List.of();
     SqlConnection control = target.control();
     control.transaction(() -> {
@@ -81,25 +86,41 @@ final class Copy {
       state.create(status);
       state.add(MigrationState.Note.AS_TEXT, steps.options().asText());
       state.add(MigrationState.Note.EXCLUDED, steps.options().excluded());
-      state.add(
-          MigrationState.Note.LAYOUT, plan.tables().stream().map(Migration::layoutNote).toList());
+      baseline.store(state);
       state.add(MigrationState.Note.UNDO_CHANGE_LOG, undo);
       for (Definition definition : plan.early()) {
         control.execute(definition.sql());
       }
       for (Table table : plan.tables()) {
-        control.execute(table.definition());
-        for (Table.Partition partition : table.partitions()) {
-          control.execute(partition.sql());
-        }
+        create(table, control);
       }
     });
     return migration;
   }
 
+  static void create(Table table, SqlConnection control) throws SQLException {
+    control.execute(table.definition());
+    for (Table.Partition partition : table.partitions()) {
+      control.execute(partition.sql());
+    }
+  }
+
+  /** Creates an object, unless the target has one of its name. */
+  static void createIfAbsent(Definition definition, SqlConnection control) throws SQLException {
+    try {
+      control.execute(definition.sql());
+    } catch (SQLException e) {
+      if (!DUPLICATE.contains(String.valueOf(e.getSQLState()))) {
+        throw e;
+      }
+    }
+  }
+
   void run() throws SQLException {
     List<MigrationState.Chunk> chunks = state.chunks();
-    if (chunks.isEmpty() || !chunks.stream().allMatch(MigrationState.Chunk::done)) {
+    if (chunks.isEmpty()
+        || state.has(MigrationState.Note.UNFOLLOWED)
+        || !chunks.stream().allMatch(MigrationState.Chunk::done)) {
       copyRows(chunks.stream().anyMatch(MigrationState.Chunk::done));
     }
     createLateDefinitions();
@@ -116,15 +137,14 @@ final class Copy {
     boolean followed = migration.status().followed();
     if (followed && !resumed) {
       state.advance(migration.position(), migration.changeLog().start());
+    } else if (followed && state.has(MigrationState.Note.UNFOLLOWED)) {
+      migration.changeLog().cover();
     }
     try (Snapshot snapshot =
         migration.source().snapshot(migration.tables(), options.jobs(), followed)) {
-      migration.requireUnaltered();
-      if (state.chunks().isEmpty()) {
-        control.transaction(() -> split(snapshot.readers().getFirst()));
-      }
+      control.transaction(() -> split(snapshot.readers().getFirst()));
       if (followed && resumed) {
-        Replay.catchUpCopiedChunks(migration, snapshot.position());
+        Replay.catchUp(migration, snapshot.position());
       } else if (followed) {
         state.advance(migration.position(), snapshot.position());
       } else if (resumed) {
@@ -133,12 +153,20 @@ final class Copy {
             .println(
                 "warning: the rest comes from a new snapshot. If the source has changed, the step verify finds the differences.");
       }
+      state.clear(MigrationState.Note.UNFOLLOWED);
       copyChunks(snapshot);
     }
+    // This could wait behind DDL that the snapshot blocks, so it comes afterwards.
+    migration.requireUnaltered();
   }
 
   private void split(Snapshot.Reader reader) throws SQLException {
+    Set<String> split =
+        state.chunks().stream().map(MigrationState.Chunk::table).collect(Collectors.toSet());
     for (Table table : migration.tables()) {
+      if (split.contains(table.source().sql())) {
+        continue;
+      }
       long rows = reader.estimateRows(table);
       Column column = KeyRange.column(table);
       List<KeyRange> ranges = List.of(KeyRange.ALL);
@@ -182,15 +210,26 @@ final class Copy {
                     copiedRows.sum(),
                     Math.max(expected, copiedRows.sum()),
                     copiedRows.sum() / seconds());
-    Parallel.run(snapshot.readers(), pending, this::copyChunk, progress);
+    List<Worker> workers = new ArrayList<>();
+    try {
+      for (Snapshot.Reader reader : snapshot.readers()) {
+        workers.add(new Worker(reader, migration.target().connectAsReplica()));
+      }
+      Parallel.run(workers, pending, this::copyChunk, progress);
+    } finally {
+      workers.forEach(worker -> worker.session().close());
+    }
   }
 
-  private void copyChunk(Snapshot.Reader reader, MigrationState.Chunk chunk) throws SQLException {
+  private record Worker(Snapshot.Reader reader, SqlConnection session) {}
+
+  private void copyChunk(Worker worker, MigrationState.Chunk chunk) throws SQLException {
     Table table = requireNonNull(tables.get(chunk.table()));
-    try (SqlConnection session = migration.target().connectAsReplica()) {
+    SqlConnection session = worker.session();
+    try {
       session.transaction(() -> {
         BulkLoader loader = new BulkLoader(session, table, copiedRows::add);
-        reader.read(table, chunk.range(), loader);
+        worker.reader().read(table, chunk.range(), loader);
         new MigrationState(session).complete(chunk, loader.finish());
       });
     } catch (SQLException e) {
@@ -205,11 +244,17 @@ final class Copy {
     List<Definition> pending =
         migration.plan().late().stream().filter(each -> !created.contains(each.sql())).toList();
     migration.out().printf("creating %d indexes, constraints and other objects%n", pending.size());
+    boolean mayExist =
+        state.has(MigrationState.Note.RECOPIED) || state.has(MigrationState.Note.ADOPTED);
     List<String> failures = new ArrayList<>();
     for (Definition definition : pending) {
       try {
         control.transaction(() -> {
-          control.execute(definition.sql());
+          if (mayExist) {
+            createIfAbsent(definition, control);
+          } else {
+            control.execute(definition.sql());
+          }
           state.add(MigrationState.Note.CREATED, List.of(definition.sql()));
         });
       } catch (SQLException e) {

@@ -3,8 +3,13 @@ package io.phenixdb.migration.step;
 import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.destination.Turn;
 import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.source.ChangeLog;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -13,9 +18,16 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Follow {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+  private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+
+  /** Comparing a large schema takes about one part in so many of the time. */
+  private static final int CHECK_SHARE = 30;
 
   private final Steps steps;
   private final Lag lag;
+  private final Set<String> warned = new HashSet<>();
+  private long nextCheckNanos;
 
   Follow(Steps steps) {
     this.steps = steps;
@@ -32,6 +44,7 @@ final class Follow {
         }
       } else {
         Replay.follow(migration, migration.changeLog().end(), Replay.Stop.NEVER, lag);
+        migration.refreshViews();
       }
     }
     steps.out().println("caught up");
@@ -69,24 +82,61 @@ final class Follow {
         return false;
       }
       Migration migration = load();
+      Replay.Stop stop =
+          () -> {
+            checkSchemasIfDue(migration);
+            return turn.isWanted();
+          };
       if (migration.status().phase().isReversed()) {
         try (WriteBack writeBack = new WriteBack(migration, lag)) {
-          writeBack.follow(turn::isWanted);
+          writeBack.follow(stop);
         }
       } else {
-        Replay.follow(migration, Long.MAX_VALUE, turn::isWanted, lag);
+        Replay.follow(migration, Long.MAX_VALUE, stop, lag);
       }
       return true;
     }
   }
 
   private Migration load() throws SQLException {
-    Migration migration = Migration.load(steps, false);
+    Migration migration = Migration.load(steps, Planner.Scope.TABLES);
     migration.requireFollowed();
-    migration
-        .newTables()
-        .forEach(name ->
-            steps.warn("table " + name + " was created after the copy, and is not followed"));
+    warn(migration, migration.drift());
+    nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
     return migration;
+  }
+
+  /** PostgreSQL's log has no DDL, and MySQL's does not tell its result. */
+  private void checkSchemasIfDue(Migration migration) throws SQLException {
+    long start = System.nanoTime();
+    if (start - nextCheckNanos < 0) {
+      return;
+    }
+    warn(migration, migration.requireUnaltered());
+    if (!migration.status().phase().isReversed()) {
+      ChangeLog.requireCovered(migration.changeLog().uncovered());
+    }
+    nextCheckNanos =
+        System.nanoTime()
+            + Math.clamp(
+                CHECK_SHARE * (System.nanoTime() - start),
+                CHECK_INTERVAL.toNanos(),
+                LONGEST_CHECK_INTERVAL.toNanos());
+  }
+
+  private void warn(Migration migration, Drift drift) throws SQLException {
+    List<String> warnings = new ArrayList<>(drift.notices());
+    if (migration.status().phase().isReversed()) {
+      migration
+          .onlyInTarget()
+          .forEach(name ->
+              warnings.add(
+                  "table " + name + " was created in the target, and is not written back"));
+    }
+    for (String warning : warnings) {
+      if (warned.add(warning)) {
+        steps.warn(warning);
+      }
+    }
   }
 }

@@ -2,10 +2,13 @@ package io.phenixdb.migration.step;
 
 import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.destination.Target;
+import io.phenixdb.migration.destination.TargetCatalog;
+import io.phenixdb.migration.destination.Turn;
+import io.phenixdb.migration.model.Definition;
 import io.phenixdb.migration.model.MigrationException;
-import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
+import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.ChangeLog;
@@ -14,66 +17,67 @@ import io.phenixdb.migration.source.Standby;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A migration that has begun, as one step sees it: the stored status, and the plan for the tables
  * that were copied.
  */
 record Migration(
-    Source source,
-    Target target,
-    MigrationState.Status status,
-    Plan plan,
-    List<TableName> newTables,
-    PrintWriter out) {
-
-  /** Loads the migration in the target. Fails if the source has altered one of its tables. */
-  static Migration load(Steps steps, boolean complete) throws SQLException {
-    MigrationState state = new MigrationState(steps.target().control());
-    MigrationState.Status status = requireStatus(steps);
-    Options options = steps.options().with(state);
+    Steps steps, MigrationState.Status status, Plan plan, Baseline baseline, Drift drift) {
+  /** Loads the migration in the target. Fails if the source has altered what was copied. */
+  static Migration load(Steps steps, Planner.Scope scope) throws SQLException {
+    requireStatus(steps);
     Schema schema = steps.source().schema();
-    Map<String, List<String>> layouts = layouts(state);
-    requireLayouts(layouts, schema);
-    for (Table table : schema.tables()) {
-      if (layouts.containsKey(table.source().toString())
-          && options.excluded().contains(table.source().toString())) {
+    return load(steps, schema, Baseline.load(steps.target().control(), schema), scope);
+  }
+
+  static Migration load(Steps steps, Schema schema, Baseline baseline, Planner.Scope scope)
+      throws SQLException {
+    MigrationState state = steps.state();
+    MigrationState.Status status = state.status().orElseThrow();
+    Options options = steps.options().with(state);
+    for (String name : options.excluded()) {
+      if (baseline.layouts().containsKey(name)) {
         throw new MigrationException(
-            "table %s is already part of the migration. %s"
-                .formatted(table.source(), MigrationException.START_AGAIN));
+            "table %s is already part of the migration. The step recopy with --exclude removes it."
+                .formatted(name));
       }
     }
     if (!state.notes(MigrationState.Note.AS_TEXT).containsAll(options.asText())) {
       throw new MigrationException(
-          "--as-text cannot change once the tables exist. " + MigrationException.START_AGAIN);
+          "--as-text cannot change once the tables exist, except in the step recopy.");
     }
-    List<TableName> added =
-        schema.tables().stream()
-            .filter(table -> !table.columns().isEmpty())
-            .map(Table::source)
-            .filter(name ->
-                !layouts.containsKey(name.toString())
-                    && !options.excluded().contains(name.toString()))
-            .toList();
-    Set<String> excluded = new HashSet<>(options.excluded());
-    added.forEach(name -> excluded.add(name.toString()));
-    Options planned =
-        new Options(
-            options.asText(), excluded, options.jobs(), options.chunkRows(), options.follow());
+    Drift drift = Drift.of(baseline, schema, options.excluded());
+    drift.requireUnaltered(status.phase());
+    state.merge(MigrationState.Note.SKIPPED, options.skipped());
+    if (state.has(MigrationState.Note.ADOPTED)) {
+      options = options.excluding(missingGeneratedColumns(steps, schema));
+    }
     return new Migration(
-        steps.source(),
-        steps.target(),
+        steps,
         status,
-        Planner.plan(schema, planned, complete),
-        added,
-        steps.out());
+        Planner.plan(schema, options.excluding(drift.added()), scope),
+        baseline,
+        drift);
+  }
+
+  /** The generated columns that the target lacks, because another release has left them out. */
+  static List<String> missingGeneratedColumns(Steps steps, Schema schema) throws SQLException {
+    Map<TableName, Set<String>> existing = new TargetCatalog(steps.target().control()).columns();
+    List<String> missing = new ArrayList<>();
+    for (Table table : schema.tables()) {
+      Set<String> columns = existing.get(table.target());
+      table.declared().stream()
+          .filter(
+              column -> column.isGenerated() && columns != null && !columns.contains(column.name()))
+          .forEach(column -> missing.add(table.source() + "." + column.sourceName()));
+    }
+    missing.forEach(name -> steps.warn("the target lacks the generated column " + name));
+    return missing;
   }
 
   /** The status of the target's migration, which must be one from this source. */
@@ -93,51 +97,52 @@ record Migration(
     return status;
   }
 
-  /** How the state stores the layout of a table. */
-  static String layoutNote(Table table) {
-    return new Row(
-            Stream.concat(Stream.of(table.source().toString()), table.layout().stream())
-                .toArray(String[]::new))
-        .copyLine();
+  /** Reads the source's schema again, and fails if it has altered what was copied. */
+  Drift requireUnaltered() throws SQLException {
+    Drift now = Drift.of(baseline, source().schema(), excluded());
+    now.requireUnaltered(status.phase());
+    return now;
   }
 
-  private static Map<String, List<String>> layouts(MigrationState state) throws SQLException {
-    Map<String, List<String>> layouts = new HashMap<>();
-    for (String note : state.notes(MigrationState.Note.LAYOUT)) {
-      Row row = Row.ofCopyLine(note);
-      layouts.put(row.text(0), IntStream.range(1, row.size()).mapToObj(row::text).toList());
+  /** Waits for the turn again. Fails if another step has changed the phase meanwhile. */
+  Turn resume() throws SQLException {
+    Turn turn = steps.turn();
+    try {
+      if (state().status().filter(now -> now.phase() == status.phase()).isEmpty()) {
+        throw new MigrationException("another step has changed the migration: run this one again");
+      }
+      return turn;
+    } catch (SQLException | RuntimeException e) {
+      turn.close();
+      throw e;
     }
-    return layouts;
   }
 
-  private static void requireLayouts(Map<String, List<String>> layouts, Schema schema) {
-    Map<String, List<String>> current = new HashMap<>();
-    schema.tables().forEach(table -> current.put(table.source().toString(), table.layout()));
-    layouts.forEach((name, before) -> {
-      List<String> now = current.get(name);
-      if (now == null) {
-        throw MigrationException.altered(new TableName("", name), "it was dropped or renamed");
-      }
-      if (!now.equals(before)) {
-        List<String> differences = new ArrayList<>();
-        before.stream()
-            .filter(fact -> !now.contains(fact))
-            .forEach(fact -> differences.add("it had " + fact));
-        now.stream()
-            .filter(fact -> !before.contains(fact))
-            .forEach(fact -> differences.add("it has " + fact));
-        throw MigrationException.altered(
-            new TableName("", name),
-            differences.isEmpty()
-                ? "its columns have another order"
-                : String.join(", ", differences));
-      }
-    });
+  /** The tables that were created in the target, and are neither migrated nor excluded. */
+  List<String> onlyInTarget() throws SQLException {
+    Set<String> known = new HashSet<>(excluded());
+    tables().forEach(table -> known.add(table.target().toString()));
+    return new TargetCatalog(target().control())
+        .tablesSinceMigration().stream()
+            .map(TableName::toString)
+            .filter(name -> !known.contains(name))
+            .toList();
   }
 
-  /** Fails if the source has altered one of the tables. */
-  void requireUnaltered() throws SQLException {
-    requireLayouts(layouts(state()), source.schema());
+  Set<String> excluded() throws SQLException {
+    return steps.options().with(state()).excluded();
+  }
+
+  Source source() {
+    return steps.source();
+  }
+
+  Target target() {
+    return steps.target();
+  }
+
+  PrintWriter out() {
+    return steps.out();
   }
 
   /** Fails unless the source keeps its changes for this migration and the copy is complete. */
@@ -148,7 +153,7 @@ record Migration(
     if (!status.followed()) {
       throw new MigrationException(
           "the source's changes were not kept: "
-              + source.followObstacle(tables()).orElse("the copy began without following"));
+              + source().followObstacle(tables()).orElse("the copy began without following"));
     }
   }
 
@@ -157,7 +162,7 @@ record Migration(
   }
 
   MigrationState state() {
-    return new MigrationState(target.control());
+    return new MigrationState(target().control());
   }
 
   /** The stored position, which may have moved since the migration was loaded. */
@@ -166,23 +171,51 @@ record Migration(
   }
 
   ChangeLog changeLog() {
-    return source.changeLog(status.name(), tables());
+    return source().changeLog(status.name(), tables());
   }
 
   Standby standby() {
-    return source.standby(status.name(), tables());
+    return source().standby(status.name(), tables());
   }
 
   /** Gives the target's sequences the states of the source's. */
   void copySequences() throws SQLException {
-    List<Sequence.State> states = source.states(plan.sequences());
+    List<Sequence.State> states = source().states(plan.sequences());
     for (int i = 0; i < states.size(); i++) {
       Sequence.State state = states.get(i);
-      target
+      target()
           .control()
           .execute(
               "SELECT setval(%s, %d, %b)"
                   .formatted(plan.sequences().get(i).target(), state.value(), state.used()));
+    }
+  }
+
+  /** Computes the copied materialized views again. The log does not have the source's refreshes. */
+  void refreshViews() throws SQLException {
+    for (String sql : state().notes(MigrationState.Note.CREATED)) {
+      if (Definition.createdBy(sql).orElse(null)
+              instanceof Definition.Created(String keyword, String name)
+          && keyword.equals("MATERIALIZED VIEW")
+          && target()
+              .control()
+              .row("SELECT to_regclass(" + SqlText.literal(name) + ") IS NOT NULL")
+              .flag(0)) {
+        target().control().execute("REFRESH MATERIALIZED VIEW " + name);
+      }
+    }
+  }
+
+  /**
+   * Stops the source's triggers from firing on what is written back, and notes how to undo that.
+   */
+  void suspendTriggers() throws SQLException {
+    List<String> undo = standby().undoStatements();
+    if (!state().notes(MigrationState.Note.UNDO_STANDBY).containsAll(undo)) {
+      target().control().transaction(() -> state().add(MigrationState.Note.UNDO_STANDBY, undo));
+    }
+    if (!undo.isEmpty()) {
+      standby().suspendTriggers();
     }
   }
 }

@@ -1,8 +1,9 @@
 package io.phenixdb.migration.step;
 
-import io.phenixdb.migration.model.Cascade;
+import io.phenixdb.migration.destination.TargetCatalog;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.Table;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param early the definitions that tables can depend on
  * @param late the definitions that follow the rows
  * @param leftOut each with its reason as the remark
+ * @param expected the definitions that result; empty unless the planner was asked for them
  */
 public record Plan(
     List<Definition> early,
@@ -25,8 +27,8 @@ public record Plan(
     List<Definition> late,
     List<Definition> leftOut,
     List<Sequence> sequences,
-    List<Cascade> cascades,
-    List<String> warnings) {
+    Schema schema,
+    List<TargetCatalog.Item> expected) {
 
   /** Prints what maps, what changes and what is left out. */
   void print(PrintWriter out) {
@@ -93,11 +95,11 @@ public record Plan(
     definitions()
         .filter(each -> !each.remark().isEmpty())
         .forEach(each -> lines.add(each + ": " + each.remark()));
-    lines.addAll(warnings);
+    lines.addAll(schema.warnings());
     return lines;
   }
 
-  private static void section(PrintWriter out, String title, List<String> lines) {
+  static void section(PrintWriter out, String title, List<String> lines) {
     out.println(title + (lines.isEmpty() ? ": nothing" : ":"));
     lines.forEach(line -> out.println("  " + line));
   }

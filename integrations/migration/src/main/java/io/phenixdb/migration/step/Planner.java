@@ -1,7 +1,7 @@
 package io.phenixdb.migration.step;
 
 import io.phenixdb.migration.destination.Target;
-import io.phenixdb.migration.model.Cascade;
+import io.phenixdb.migration.destination.TargetCatalog;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
 import io.phenixdb.migration.model.MigrationException;
@@ -35,20 +35,25 @@ final class Planner {
   private final Map<String, Boolean> acceptedTypes = new HashMap<>();
   private final Set<TableName> omittedTables = new HashSet<>();
 
+  /** How much of a plan a step needs. */
+  enum Scope {
+    TABLES,
+    /** Also the late definitions. */
+    DEFINITIONS,
+    /** Also the catalog that results from them. */
+    CATALOG
+  }
+
   private Planner(Schema schema, Options options, SqlConnection trial) {
     this.schema = schema;
     this.options = options;
     this.trial = trial;
   }
 
-  /**
-   * Plans the migration of a schema.
-   *
-   * @param complete whether the late definitions are needed, or only the tables
-   */
-  static Plan plan(Schema schema, Options options, boolean complete) throws SQLException {
+  /** Plans the migration of a schema. */
+  static Plan plan(Schema schema, Options options, Scope scope) throws SQLException {
     try (Target scratch = new Target("mem:")) {
-      return new Planner(schema, options, scratch.control()).plan(complete);
+      return new Planner(schema, options, scratch.control()).plan(scope);
     }
   }
 
@@ -69,7 +74,8 @@ final class Planner {
         });
   }
 
-  private Plan plan(boolean complete) throws SQLException {
+  private Plan plan(Scope scope) throws SQLException {
+    boolean complete = scope != Scope.TABLES;
     List<Table> chosen = chooseTables();
     List<Definition> pending = chooseDefinitions();
     List<Definition> early = createAll(pending, Definition::isEarly);
@@ -86,11 +92,14 @@ final class Planner {
             .filter(sequence ->
                 attempt("SELECT nextval(COALESCE(" + sequence.target() + ", ''))").isEmpty())
             .toList();
-    List<Cascade> cascades =
-        schema.cascades().stream()
-            .filter(cascade -> !omittedTables.contains(cascade.child()))
-            .toList();
-    return new Plan(early, tables, late, leftOut, sequences, cascades, schema.warnings());
+    return new Plan(
+        early,
+        tables,
+        late,
+        leftOut,
+        sequences,
+        schema,
+        scope == Scope.CATALOG ? new TargetCatalog(trial).items() : List.of());
   }
 
   private List<Table> chooseTables() {
@@ -160,12 +169,17 @@ final class Planner {
   }
 
   private Column typed(Table table, Column column) {
+    String name = table.source() + "." + column.sourceName();
+    if (column.isGenerated() && options.excluded().contains(name)) {
+      leftOut.add(Definition.leftOut("generated column", name, "excluded"));
+      return column.leftOut();
+    }
     boolean accepted =
         acceptedTypes.computeIfAbsent(
             column.type().sql(),
             type -> probe("CREATE TABLE \"phenix probe\" (c " + type + ")").isEmpty());
-    if (options.asText().contains(table.source() + "." + column.sourceName())) {
-      return column.withType(Column.Type.TEXT);
+    if (options.asText().contains(name)) {
+      return column.withType(column.type().asText());
     }
     if (accepted) {
       return column;

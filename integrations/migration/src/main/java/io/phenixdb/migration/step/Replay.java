@@ -5,12 +5,17 @@ import io.phenixdb.migration.destination.ChangeSink;
 import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.model.Change;
 import io.phenixdb.migration.model.LogEvent;
+import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.ChangeLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +33,14 @@ final class Replay {
   private final Migration migration;
   private final SqlConnection session;
   private final ChangeSink sink;
+  private final ChangeLog.Reader log;
+  private final List<String> skipped;
   private final Lag lag;
   private long stored;
   private long position;
   private long changes;
   private boolean inTransaction;
-  private boolean described;
+
   private @Nullable Instant lastCommit;
   private long batchStartNanos = System.nanoTime();
   private long storedNanos = System.nanoTime();
@@ -45,8 +52,11 @@ final class Replay {
     boolean isWanted() throws SQLException;
   }
 
-  private Replay(Migration migration, SqlConnection session, ChangeSink sink, Lag lag)
+  private Replay(
+      Migration migration, SqlConnection session, ChangeLog.Reader log, ChangeSink sink, Lag lag)
       throws SQLException {
+    this.log = log;
+    this.skipped = migration.state().notes(MigrationState.Note.SKIPPED);
     this.migration = migration;
     this.session = session;
     this.sink = sink;
@@ -60,26 +70,33 @@ final class Replay {
     follow(migration, until, Stop.NEVER, new Lag(migration.out()));
   }
 
-  static void catchUpCopiedChunks(Migration migration, long until) throws SQLException {
-    try (SqlConnection session = migration.target().connectAsReplica()) {
-      new Replay(
-              migration,
-              session,
-              new CopiedChunks(session, migration.plan()),
-              new Lag(migration.out()))
-          .run(until, Stop.NEVER);
-    }
-  }
-
   /** Applies transactions until the position is reached or a stop is wanted. */
   static void follow(Migration migration, long until, Stop stop, Lag lag) throws SQLException {
-    try (SqlConnection session = migration.target().connectAsReplica()) {
-      new Replay(
-              migration,
-              session,
-              new ChangeApplier(session, migration.tables(), migration.plan().cascades()),
-              lag)
-          .run(until, stop);
+    Set<String> unfollowed = Set.copyOf(migration.state().notes(MigrationState.Note.UNFOLLOWED));
+    List<Table> tables =
+        migration.tables().stream()
+            .filter(table -> !unfollowed.contains(table.source().sql()))
+            .toList();
+    boolean whole =
+        migration.state().chunks().stream()
+            .allMatch(chunk -> chunk.done() || unfollowed.contains(chunk.table()));
+    Cascades cascades = Cascades.reaching(tables, migration.plan().schema());
+    if (cascades.obstacle(tables).orElse(null) instanceof String obstacle) {
+      throw new MigrationException(
+          obstacle + ". The step recopy with --exclude removes the table from the migration.");
+    }
+    List<Table> read = Stream.concat(tables.stream(), cascades.otherParents().stream()).toList();
+    try (SqlConnection session = migration.target().connectAsReplica();
+        ChangeLog.Reader log =
+            migration
+                .source()
+                .changeLog(migration.status().name(), read)
+                .read(migration.position())) {
+      ChangeSink sink =
+          whole
+              ? new ChangeApplier(session, tables, cascades.actions(), log::collationKeys)
+              : new CopiedChunks(session, tables, cascades.actions());
+      new Replay(migration, session, log, sink, lag).run(until, stop);
     }
   }
 
@@ -87,35 +104,37 @@ final class Replay {
     session.jdbc().setAutoCommit(false);
     session.jdbc().setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     session.execute("SET CONSTRAINTS ALL DEFERRED");
-    try (ChangeLog.Reader log = migration.changeLog().read(position)) {
-      while (position < until) {
-        LogEvent event = log.next();
-        if (event != null) {
-          take(event, until);
-        }
-        boolean due = System.nanoTime() - batchStartNanos > BATCH_TIME.toNanos();
-        if (!inTransaction && (due || (event == null && changes > 0))) {
-          endBatch(log, event == null);
-          if (stop.isWanted()) {
-            return;
-          }
+
+    while (position < until) {
+      LogEvent event = log.next();
+      if (event != null) {
+        take(event, until);
+      }
+      boolean due = System.nanoTime() - batchStartNanos > BATCH_TIME.toNanos();
+      if (!inTransaction && (due || (event == null && changes > 0))) {
+        endBatch(event == null);
+        if (stop.isWanted()) {
+          return;
         }
       }
-      commit(log);
     }
+    commit();
   }
 
   private void take(LogEvent event, long until) throws SQLException {
     switch (event) {
       case LogEvent.Begin begin when begin.position() >= until -> position = until;
-      case LogEvent.Begin _ -> inTransaction = true;
+      case LogEvent.Begin _ -> {
+        inTransaction = true;
+        sink.begin();
+      }
       case LogEvent.Commit commit -> {
         inTransaction = false;
         position = commit.position();
         lastCommit = commit.time();
       }
       case LogEvent.Idle idle -> position = Math.max(position, Math.min(idle.position(), until));
-      case LogEvent.Described _ -> described = true;
+      case LogEvent.Unknown unknown -> requireSkipped(unknown);
       case Change change -> {
         sink.apply(change);
         changes++;
@@ -123,10 +142,19 @@ final class Replay {
     }
   }
 
-  private void endBatch(ChangeLog.Reader log, boolean idle) throws SQLException {
+  private void requireSkipped(LogEvent.Unknown event) {
+    if (!skipped.contains(Long.toString(event.position()))) {
+      throw new MigrationException(
+          "the source's log contains %s, which cannot be followed. Run the step verify with --skip %s to pass it, and the step recopy with --table for each table that then differs."
+              .formatted(event.description(), event.position()));
+    }
+    migration.steps().warn("skipped " + event.description());
+  }
+
+  private void endBatch(boolean idle) throws SQLException {
     long applied = changes;
-    if (changes > 0 || described || System.nanoTime() - storedNanos > IDLE_TIME.toNanos()) {
-      commit(log);
+    if (changes > 0 || System.nanoTime() - storedNanos > IDLE_TIME.toNanos()) {
+      commit();
     }
     Instant last = lastCommit;
     lag.record(
@@ -139,11 +167,8 @@ final class Replay {
     batchStartNanos = System.nanoTime();
   }
 
-  private void commit(ChangeLog.Reader log) throws SQLException {
-    if (described) {
-      migration.requireUnaltered();
-      described = false;
-    }
+  private void commit() throws SQLException {
+
     sink.flush();
     if (position != stored) {
       new MigrationState(session).advance(stored, position);

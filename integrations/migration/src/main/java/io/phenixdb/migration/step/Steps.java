@@ -6,13 +6,13 @@ import io.phenixdb.migration.destination.TargetFence;
 import io.phenixdb.migration.destination.Turn;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Schema;
+import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.Source;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The steps of a migration between one source and one target. Each step reads what it needs from
@@ -23,21 +23,35 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
   /** Prints the plan. It writes nothing, and needs no target. */
   public static void plan(Source source, Options options, PrintWriter out) throws SQLException {
     Plan plan = newPlan(source, options);
-    plan.print(out);
-    printFollowing(source.followObstacle(plan.tables()), out);
+    report(source, plan, options, out);
   }
 
   private static Plan newPlan(Source source, Options options) throws SQLException {
     Schema schema = source.schema();
     Planner.requireKnownNames(schema, options);
-    return Planner.plan(schema, options, true);
+    return Planner.plan(schema, options, Planner.Scope.DEFINITIONS);
   }
 
-  private static void printFollowing(Optional<String> obstacle, PrintWriter out) {
+  /** Prints a plan with its effects on the source, and returns whether changes will be followed. */
+  private static boolean report(Source source, Plan plan, Options options, PrintWriter out)
+      throws SQLException {
+    List<Table> tables = plan.tables();
+    plan.print(out);
+    Optional<String> obstacle =
+        options.follow()
+            ? source
+                .followObstacle(tables)
+                .or(() -> Cascades.reaching(tables, plan.schema()).obstacle(tables))
+            : Optional.of("--no-follow was given");
+    Plan.section(out, "on the source", obstacle.isEmpty() ? source.effects(tables) : List.of());
     out.println(
-        obstacle
-            .map(reason -> "follow and cutover are not possible: " + reason)
-            .orElse("follow and cutover are possible"));
+        obstacle.isPresent()
+            ? "follow and cutover are not possible: " + obstacle.get()
+            : source
+                .cutoverObstacle(tables)
+                .map(reason -> "follow is possible, but cutover is not: " + reason)
+                .orElse("follow and cutover are possible"));
+    return obstacle.isEmpty();
   }
 
   Turn turn() throws SQLException {
@@ -48,7 +62,7 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
     out.println("warning: " + message);
   }
 
-  private MigrationState state() {
+  MigrationState state() {
     return new MigrationState(target.control());
   }
 
@@ -57,7 +71,7 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
     try (Turn _ = turn()) {
       Migration migration;
       if (state().status().isPresent()) {
-        migration = Migration.load(this, true);
+        migration = Migration.load(this, Planner.Scope.DEFINITIONS);
         if (migration.status().phase() != MigrationState.Phase.COPYING) {
           out.println("the copy is already complete");
           return false;
@@ -66,23 +80,22 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
         rememberExclusions();
       } else {
         Plan plan = newPlan(source, options);
-        Optional<String> obstacle =
-            options.follow()
-                ? source.followObstacle(plan.tables())
-                : Optional.of("--no-follow was given");
-        plan.print(out);
-        printFollowing(obstacle, out);
-        migration = Copy.begin(this, plan, obstacle.isEmpty());
+        migration = Copy.begin(this, plan, report(source, plan, options, out));
       }
       new Copy(migration, options).run();
       return true;
     }
   }
 
-  private void rememberExclusions() throws SQLException {
-    Set<String> added = new TreeSet<>(options.excluded());
-    state().notes(MigrationState.Note.EXCLUDED).forEach(added::remove);
-    state().add(MigrationState.Note.EXCLUDED, added);
+  void rememberExclusions() throws SQLException {
+    state().merge(MigrationState.Note.EXCLUDED, options.excluded());
+  }
+
+  /** Copies these tables again, and before the cutover all that the source has altered or added. */
+  public void recopy(Set<String> tables) throws SQLException {
+    try (Turn _ = turn()) {
+      new Recopy(this).run(tables);
+    }
   }
 
   /** Whether the source keeps changes for a migration in this target. */
@@ -99,27 +112,25 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
     }
   }
 
-  /** Returns whether source and target have the same rows. */
+  /** Returns whether source and target have the same rows and definitions. */
   public boolean verify() throws SQLException {
-    return new Verify(this).run();
+    return Verify.run(this);
   }
 
-  public void cutover() throws SQLException {
+  public void cutover(boolean verify) throws SQLException {
     if (Migration.requireStatus(this).followed()) {
       target.enableChangeFeed();
     }
-    try (Turn _ = turn()) {
-      Migration migration = Migration.load(this, false);
-      rememberExclusions();
-      new Switchover(migration).cutOver();
+    try (Switchover switchover = new Switchover(this, verify)) {
+      switchover.cutOver();
     }
     out.println(
         "cut over: point the application at the target. The step follow writes its changes back to the source.");
   }
 
-  public void rollback() throws SQLException {
-    try (Turn _ = turn()) {
-      new Switchover(Migration.load(this, false)).rollBack();
+  public void rollback(boolean verify) throws SQLException {
+    try (Switchover switchover = new Switchover(this, verify)) {
+      switchover.rollBack();
     }
     out.println(
         "rolled back: point the application at the source. The step follow keeps the target current.");
@@ -139,6 +150,27 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
             + (!status.followed()
                 ? "not followed"
                 : status.phase().isReversed() ? "target to source" : "source to target"));
+  }
+
+  /**
+   * Ends the migration in favour of the target. Without a cutover, it first applies the backlog.
+   */
+  public void finish() throws SQLException {
+    try (Turn _ = turn()) {
+      MigrationState.Status status = Migration.requireStatus(this);
+      if (status.followed()
+          && !status.phase().isReversed()
+          && status.phase() != MigrationState.Phase.COPYING) {
+        Migration migration = Migration.load(this, Planner.Scope.TABLES);
+        Switchover.requireNoNewTables(migration.drift());
+        migration.drift().notices().forEach(this::warn);
+        Replay.catchUp(migration, migration.changeLog().end());
+        migration.copySequences();
+        migration.refreshViews();
+        warn("without a cutover, later writes to the source do not reach the target");
+      }
+    }
+    end(false);
   }
 
   /**

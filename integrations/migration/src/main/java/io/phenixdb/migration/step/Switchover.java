@@ -3,73 +3,151 @@ package io.phenixdb.migration.step;
 import io.phenixdb.migration.destination.MigrationState;
 import io.phenixdb.migration.destination.TargetFeed;
 import io.phenixdb.migration.destination.TargetFence;
+import io.phenixdb.migration.destination.Turn;
+import io.phenixdb.migration.model.Definition;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
-import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.Standby;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps cutover and rollback. At most one side takes writes at any time, and changes flow in
  * one direction only: each direction starts at a position that is taken while both sides are idle,
  * so no change comes back. A step that is killed can be run again.
  */
-record Switchover(Migration migration) {
+final class Switchover implements AutoCloseable {
+  private static final Duration SHORT_BACKLOG = Duration.ofSeconds(2);
+  private static final int MOST_ROUNDS = 3;
+
+  private final Migration migration;
+  private final TargetFeed feed;
+  private final @Nullable SwitchCheck check;
+
+  Switchover(Steps steps, boolean verify) throws SQLException {
+    try (Turn _ = steps.turn()) {
+      this.migration = Migration.load(steps, verify ? Planner.Scope.CATALOG : Planner.Scope.TABLES);
+      migration.requireFollowed();
+      steps.rememberExclusions();
+    }
+    this.feed = new TargetFeed(steps.target().control(), migration.tables(), 0);
+    this.check = verify ? new SwitchCheck(migration, feed) : null;
+  }
 
   void cutOver() throws SQLException {
-    migration.requireFollowed();
-    if (phase() == MigrationState.Phase.ROLLING_BACK) {
-      enter(MigrationState.Phase.CUT_OVER);
-    } else if (phase() != MigrationState.Phase.CUT_OVER) {
-      for (TableName name : migration.newTables()) {
-        throw new MigrationException(
-            "table %s was created on the source after the copy. Add --exclude %s to do without it."
-                .formatted(name, name));
+    if (!phase().isReversed()) {
+      requireNoNewTables(migration.drift());
+      if (migration.source().cutoverObstacle(migration.tables()).orElse(null)
+          instanceof String obstacle) {
+        throw new MigrationException("cutover is not possible: " + obstacle);
       }
-      // The source stays writable for as much of the backlog as possible.
-      Replay.catchUp(migration, migration.changeLog().end());
-      undoOnFailure(this::moveToTarget, this::reopenSource);
-      enter(MigrationState.Phase.CUT_OVER);
+      long marker = feed.mark();
+      feed.read(marker, marker); // A target that could not be written back fails here.
+      if (check != null) {
+        check.beforePause();
+      }
     }
-    targetFence().lower();
-    migration.changeLog().stop();
+    try (Turn _ = migration.resume()) {
+      if (!phase().isReversed()) {
+        if (!materializedViews().isEmpty()) {
+          catchUpTarget();
+          migration.refreshViews();
+        }
+        shortenBacklog(this::catchUpTarget);
+        undoOnFailure(this::moveToTarget, this::reopenSource);
+      }
+      enter(MigrationState.Phase.CUT_OVER);
+      targetFence().lower();
+      migration.changeLog().stop();
+    }
+  }
+
+  private List<Definition> materializedViews() {
+    return migration.plan().schema().definitions().stream()
+        .filter(each -> each.kind().equals("materialized view"))
+        .toList();
+  }
+
+  private void catchUpTarget() throws SQLException {
+    Replay.catchUp(migration, migration.changeLog().end());
+  }
+
+  /** The application keeps writing for as much of the backlog as possible. */
+  private static void shortenBacklog(SqlConnection.Work catchUp) throws SQLException {
+    for (int round = 0; round < MOST_ROUNDS; round++) {
+      long start = System.nanoTime();
+      catchUp.run();
+      if (System.nanoTime() - start < SHORT_BACKLOG.toNanos()) {
+        return;
+      }
+    }
+  }
+
+  static void requireNoNewTables(Drift drift) {
+    for (String name : drift.newTables()) {
+      throw new MigrationException(
+          "table %s was created on the source after the copy. Add --exclude %s to do without it, or run the step recopy."
+              .formatted(name, name));
+    }
   }
 
   private void moveToTarget() throws SQLException {
     Standby standby = migration.standby();
-    MigrationState state = migration.state();
     enter(MigrationState.Phase.CUTTING_OVER);
-    standby.checkPrivileges();
     standby.fence();
     migration.out().println("the source refuses writes");
-    Replay.catchUp(migration, migration.changeLog().end());
-    migration.requireUnaltered();
-    migration.copySequences();
-    if (state.notes(MigrationState.Note.UNDO_STANDBY).isEmpty()) {
-      List<String> undo = standby.undoStatements();
-      control().transaction(() -> state.add(MigrationState.Note.UNDO_STANDBY, undo));
+    catchUpTarget();
+    Drift drift = migration.requireUnaltered();
+    requireNoNewTables(drift);
+    drift.notices().forEach(migration.steps()::warn);
+    if (check != null) {
+      check.duringPause();
     }
-    standby.prepare(new TargetFeed(control(), migration.tables(), 0).mark());
+    migration.copySequences();
+    migration.suspendTriggers();
+    standby.prepare(feed.mark());
   }
 
   void rollBack() throws SQLException {
-    migration.requireFollowed();
     if (phase().isReversed()) {
-      undoOnFailure(this::moveToSource, this::reopenTarget);
+      requireNoTablesOnlyInTarget();
+      if (check != null) {
+        check.beforePause();
+      }
     }
-    reopenSource();
+    try (Turn _ = migration.resume()) {
+      if (phase().isReversed()) {
+        undoOnFailure(this::moveToSource, this::reopenTarget);
+      }
+      reopenSource();
+    }
+    materializedViews()
+        .forEach(view -> migration.steps().warn(view + " was not refreshed on the source"));
+  }
+
+  private void requireNoTablesOnlyInTarget() throws SQLException {
+    for (String name : migration.onlyInTarget()) {
+      throw new MigrationException(
+          "table %s was created in the target, and its rows are not written back. Add --exclude %s to roll back without it."
+              .formatted(name, name));
+    }
   }
 
   private void moveToSource() throws SQLException {
     try (WriteBack writeBack = new WriteBack(migration, new Lag(migration.out()))) {
-      writeBack.catchUp();
+      shortenBacklog(writeBack::catchUp);
       enter(MigrationState.Phase.ROLLING_BACK);
       targetFence().raise();
       migration.out().println("the target refuses writes");
       writeBack.catchUp();
+    }
+    requireNoTablesOnlyInTarget();
+    if (check != null) {
+      check.duringPause();
     }
     List<Long> nextValues = new ArrayList<>();
     for (Sequence sequence : migration.plan().sequences()) {
@@ -137,5 +215,10 @@ record Switchover(Migration migration) {
 
   private TargetFence targetFence() {
     return new TargetFence(control(), migration.tables());
+  }
+
+  @Override
+  public void close() throws SQLException {
+    feed.close();
   }
 }

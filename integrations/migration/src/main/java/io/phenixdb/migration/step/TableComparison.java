@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.phenixdb.migration.destination.Target;
-import io.phenixdb.migration.model.KeyRange;
+import io.phenixdb.migration.model.Digest;
+import io.phenixdb.migration.model.KeyFilter;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
-import io.phenixdb.migration.source.Snapshot;
-import java.nio.charset.StandardCharsets;
+import io.phenixdb.migration.source.Audit;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,9 +26,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one table of two snapshots. The first pass sums the hashes of the rows in each range of
- * hashed keys. It needs no order, so collations do not matter, and it takes constant memory. Only
- * if checksums differ, a second pass collects the rows of those ranges. Used once.
+ * Compares one table of two snapshots. If the digest that the source computes is that of the
+ * target's rows, the source sends no row.
+ *
+ * <p>Otherwise rows differ, or only the texts of equal numbers do. The first pass then sums the
+ * hashes of the rows in each range of hashed keys. It needs no order, so collations do not matter,
+ * and it takes constant memory. Only if checksums differ, a second pass collects the rows of those
+ * ranges. Used once.
  */
 final class TableComparison {
   private static final int RANGE_BITS = 16;
@@ -44,10 +48,11 @@ final class TableComparison {
   private final LongAdder progress;
 
   /** For each range: the source's checksum minus the target's, and the size of both. */
-  private final long[] checksums = new long[1 << RANGE_BITS];
-
-  private final long[] rowCounts = new long[1 << RANGE_BITS];
-  private final long[] characters = new long[1 << RANGE_BITS];
+  private record Ranges(long[] checksums, long[] rowCounts, long[] characters) {
+    Ranges() {
+      this(new long[1 << RANGE_BITS], new long[1 << RANGE_BITS], new long[1 << RANGE_BITS]);
+    }
+  }
 
   /** Takes a row and its side: 1 for the source, -1 for the target. */
   private interface Visitor {
@@ -70,27 +75,74 @@ final class TableComparison {
   }
 
   /** Returns a line for each row that differs, up to a limit. */
-  List<String> run(Snapshot.Reader source, SqlConnection target) throws SQLException {
-    scan(
-        source,
-        target,
-        (row, side) -> {
-          int range = range(row);
-          checksums[range] += side * hash(row);
-          rowCounts[range]++;
-          row.values().forEach(value -> characters[range] += value == null ? 0 : value.length());
-          progress.add(side > 0 ? 1 : 0);
-        });
+  List<String> run(Audit source, SqlConnection target) throws SQLException {
+    Digest digest = source.digest(table);
+    if (digest.hash() != null && skipped.isEmpty()) {
+      Digest.Builder ofTarget = new Digest.Builder();
+      Target.read(target, Target.allRows(table), ofTarget::add);
+      if (digest.equals(ofTarget.build())) {
+        progress.add(digest.rows());
+        return List.of();
+      }
+    }
+    return compareRanges(source, target, digest);
+  }
+
+  /** The same for the rows that pass some filters. */
+  List<String> run(Audit source, SqlConnection target, List<KeyFilter> filters)
+      throws SQLException {
+    Map<Row, Integer> surplus = new LinkedHashMap<>();
+    for (KeyFilter filter : filters) {
+      int position = table.columns().indexOf(filter.column());
+      Set<String> wanted = Set.copyOf(filter.values());
+      scan(
+          source,
+          target,
+          filter,
+          (row, side) -> {
+            if (wanted.contains(row.text(position))) {
+              surplus.merge(row, side, (a, b) -> a + b == 0 ? null : a + b);
+              progress.add(side > 0 ? 1 : 0);
+            }
+          });
+    }
+    return describe(surplus).stream().limit(SHOWN_ROWS).toList();
+  }
+
+  private List<String> compareRanges(Audit source, SqlConnection target, Digest digest)
+      throws SQLException {
+    Ranges ranges = new Ranges();
+    long[] checksums = ranges.checksums();
+    Digest received =
+        scan(
+            source,
+            target,
+            null,
+            (row, side) -> {
+              int range = range(row);
+              checksums[range] += side * hash(row);
+              ranges.rowCounts()[range]++;
+              row.values()
+                  .forEach(
+                      value -> ranges.characters()[range] += value == null ? 0 : value.length());
+              progress.add(side > 0 ? 1 : 0);
+            });
+    if (!digest.confirms(received)) {
+      return List.of(
+          "table %s: the %d rows that the source has sent are not the %d that it has counted and hashed"
+              .formatted(table.source(), received.rows(), digest.rows()));
+    }
     int[] differing =
         IntStream.range(0, checksums.length).filter(range -> checksums[range] != 0).toArray();
     if (differing.length == 0) {
       return List.of();
     }
-    BitSet examined = affordable(differing);
+    BitSet examined = affordable(differing, ranges);
     Map<Row, Integer> surplus = new LinkedHashMap<>();
     scan(
         source,
         target,
+        null,
         (row, side) -> {
           if (examined.get(range(row))) {
             surplus.merge(row, side, (a, b) -> a + b == 0 ? null : a + b);
@@ -105,7 +157,7 @@ final class TableComparison {
     return lines;
   }
 
-  private BitSet affordable(int[] differing) {
+  private static BitSet affordable(int[] differing, Ranges ranges) {
     BitSet examined = new BitSet();
     long rows = 0;
     long size = 0;
@@ -113,13 +165,15 @@ final class TableComparison {
         i < differing.length && rows < COLLECTED_ROWS && size < COLLECTED_CHARACTERS;
         i++) {
       examined.set(differing[i]);
-      rows += rowCounts[differing[i]];
-      size += characters[differing[i]];
+      rows += ranges.rowCounts()[differing[i]];
+      size += ranges.characters()[differing[i]];
     }
     return examined;
   }
 
-  private void scan(Snapshot.Reader source, SqlConnection target, Visitor visitor)
+  /** Visits the rows of both sides, and returns the digest of the source's. */
+  private Digest scan(
+      Audit source, SqlConnection target, @Nullable KeyFilter filter, Visitor visitor)
       throws SQLException {
     int[] all = IntStream.range(0, table.columns().size()).toArray();
     Visitor filtered =
@@ -129,11 +183,17 @@ final class TableComparison {
             visitor.visit(row, side);
           }
         };
+    Digest.Builder received = new Digest.Builder();
     source.read(
         table,
-        KeyRange.ALL,
-        line -> filtered.visit(Row.ofCopyLine(new String(line, StandardCharsets.UTF_8)), 1));
-    Target.read(target, Target.allRows(table), line -> filtered.visit(Row.ofCopyLine(line), -1));
+        filter,
+        row -> {
+          received.add(row);
+          filtered.visit(row, 1);
+        });
+    Target.read(
+        target, Target.allRows(table) + KeyFilter.where(filter), row -> filtered.visit(row, -1));
+    return received.build();
   }
 
   /** The canonical form of values that belong to the columns at these positions. */

@@ -1,171 +1,125 @@
 package io.phenixdb.migration.step;
 
 import io.phenixdb.migration.destination.MigrationState;
-import io.phenixdb.migration.destination.TargetFeed;
 import io.phenixdb.migration.destination.Turn;
-import io.phenixdb.migration.model.Row;
-import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.KeyFilter;
+import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Table;
-import io.phenixdb.migration.model.TableName;
-import io.phenixdb.migration.source.Snapshot;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The step verify. It compares two snapshots that contain the same transactions, so neither lag nor
- * concurrent writes cause false alarms.
- *
- * <p>Before the cutover, it takes the turn from the follower, opens a snapshot of the source,
- * applies the log up to exactly that snapshot, and opens one of the target. After the cutover, it
- * opens the target's snapshot between two markers and writes back up to the second. Rows that
- * changed between the markers are skipped. The follower goes on while the snapshots are read.
- */
+/** Compares a {@link SnapshotPair}, and prints the differences. Used once. */
 final class Verify {
   private final Steps steps;
-  private final List<SqlConnection> sessions = new ArrayList<>();
-  private final Map<TableName, Set<Row>> skipped = new HashMap<>();
+  private final SnapshotPair snapshots;
+  private final @Nullable Set<Table> postponed;
+  private final LongAdder rows = new LongAdder();
+  private final Queue<String> differences = new ConcurrentLinkedQueue<>();
 
-  private record Worker(Snapshot.Reader source, SqlConnection target) {}
-
-  private record Opened(List<Table> tables, Snapshot snapshot, List<TableName> uncopied) {}
-
-  Verify(Steps steps) {
+  /**
+   * A comparison of open snapshots.
+   *
+   * @param postponed if not null, a thread-safe set that takes the tables which differ but have no
+   *     snapshots
+   */
+  Verify(Steps steps, SnapshotPair snapshots, @Nullable Set<Table> postponed) {
     this.steps = steps;
+    this.snapshots = snapshots;
+    this.postponed = postponed;
   }
 
-  /** Compares all tables, and returns whether they are equal. */
-  boolean run() throws SQLException {
-    try {
-      Opened opened = open();
-      try (Snapshot snapshot = opened.snapshot()) {
-        opened
-            .uncopied()
-            .forEach(name -> steps.out().println("table " + name + ": missing in the target"));
-        return compare(opened.tables(), snapshot) && opened.uncopied().isEmpty();
-      }
-    } finally {
-      sessions.forEach(SqlConnection::close);
+  /** The step verify. Returns whether source and target are equal. */
+  static boolean run(Steps steps) throws SQLException {
+    try (SnapshotPair snapshots = new SnapshotPair(steps, steps.options().jobs())) {
+      SchemaComparison schemas = open(steps, snapshots);
+      return new Verify(steps, snapshots, null).everything(schemas).isEmpty();
     }
   }
 
-  private Opened open() throws SQLException {
+  private static SchemaComparison open(Steps steps, SnapshotPair snapshots) throws SQLException {
     try (Turn _ = steps.turn()) {
-      if (new MigrationState(steps.target().control()).status().isEmpty()) {
-        return openUnrelated();
+      if (steps.state().status().isEmpty()) {
+        Schema schema = steps.source().schema();
+        SchemaComparison schemas =
+            new SchemaComparison(
+                steps,
+                Planner.plan(
+                    schema,
+                    steps.options().excluding(Migration.missingGeneratedColumns(steps, schema)),
+                    Planner.Scope.CATALOG),
+                null);
+        snapshots.openCurrent(schemas.comparable());
+        return schemas;
       }
-      Migration migration = Migration.load(steps, false);
-      if (migration.status().phase() == MigrationState.Phase.COPYING) {
+      Migration migration = Migration.load(steps, Planner.Scope.CATALOG);
+      migration.drift().notices().forEach(steps::warn);
+      if (migration.status().followed()
+          || migration.status().phase() == MigrationState.Phase.COPYING) {
         migration.requireFollowed();
-      }
-      boolean reversed = migration.status().phase().isReversed();
-      return new Opened(
-          migration.tables(),
-          reversed ? alignWithTarget(migration) : alignWithSource(migration),
-          migration.newTables());
-    }
-  }
-
-  private Opened openUnrelated() throws SQLException {
-    List<Table> tables = new ArrayList<>();
-    List<TableName> missing = new ArrayList<>();
-    for (Table table : Planner.plan(steps.source().schema(), steps.options(), false).tables()) {
-      if (steps.target().has(table.target())) {
-        tables.add(table);
+        snapshots.openAligned(migration, null);
       } else {
-        missing.add(table.source());
+        snapshots.openCurrent(migration.tables());
       }
-    }
-    openTargetSnapshots();
-    return new Opened(
-        tables, steps.source().snapshot(tables, steps.options().jobs(), false), missing);
-  }
-
-  private Snapshot alignWithSource(Migration migration) throws SQLException {
-    boolean followed = migration.status().followed();
-    Snapshot snapshot =
-        steps.source().snapshot(migration.tables(), steps.options().jobs(), followed);
-    try {
-      if (followed) {
-        Replay.catchUp(migration, snapshot.position());
-      }
-      openTargetSnapshots();
-      return snapshot;
-    } catch (SQLException | RuntimeException e) {
-      snapshot.close();
-      throw e;
+      return new SchemaComparison(steps, migration.plan(), migration);
     }
   }
 
-  private Snapshot alignWithTarget(Migration migration) throws SQLException {
-    try (WriteBack writeBack = new WriteBack(migration, new Lag(steps.out()))) {
-      TargetFeed feed = writeBack.feed();
-      long before = feed.mark();
-      openTargetSnapshots();
-      long after = feed.mark();
-      while (before < after) {
-        TargetFeed.Batch batch = feed.read(before, after);
-        batch
-            .changes()
-            .forEach((table, entries) ->
-                entries.forEach(entry ->
-                    skipped
-                        .computeIfAbsent(table.source(), _ -> new HashSet<>())
-                        .add(table.identity(entry.row()))));
-        before = batch.end();
-      }
-      writeBack.catchUp(after);
-    }
-    return steps.source().snapshot(migration.tables(), steps.options().jobs(), false);
-  }
-
-  private void openTargetSnapshots() throws SQLException {
-    while (sessions.size() < steps.options().jobs()) {
-      sessions.add(steps.target().connectAsReplica());
-    }
-    for (SqlConnection session : sessions) {
-      session.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
-      session.execute("SELECT COUNT(*) FROM pg_namespace");
-    }
-  }
-
-  private boolean compare(List<Table> tables, Snapshot snapshot) throws SQLException {
-    List<Worker> workers =
-        IntStream.range(0, snapshot.readers().size())
-            .mapToObj(i -> new Worker(snapshot.readers().get(i), sessions.get(i)))
-            .toList();
-    LongAdder rows = new LongAdder();
-    LongAdder differing = new LongAdder();
-    Parallel.run(
-        workers,
-        tables,
-        (worker, table) -> {
-          TableComparison comparison =
-              new TableComparison(table, skipped.getOrDefault(table.source(), Set.of()), rows);
-          List<String> differences = comparison.run(worker.source(), worker.target());
-          if (!differences.isEmpty()) {
-            differing.increment();
-            steps.out().println(String.join(System.lineSeparator(), differences));
-          }
-        },
-        () -> steps.out().printf("  %d rows compared%n", rows.sum()));
-    int changing = skipped.values().stream().mapToInt(Set::size).sum();
+  /** Compares the definitions and all rows, and returns one of the differences. */
+  Optional<String> everything(SchemaComparison schemas) throws SQLException {
+    List<Table> tables = schemas.comparable();
+    List<String> ofSchema = schemas.run(snapshots.workers().getFirst().source(), tables);
+    ofSchema.forEach(steps.out()::println);
+    compare(tables, _ -> List.of());
+    int changing = tables.stream().mapToInt(table -> snapshots.skipped(table).size()).sum();
     steps
         .out()
         .printf(
             "verified: %d tables, %d rows, %s%s%n",
             tables.size(),
             rows.sum(),
-            differing.sum() == 0
-                ? "no differences"
-                : "differences in " + differing.sum() + " of the tables",
+            !differences.isEmpty()
+                ? "differences in " + differences.size() + " of the tables"
+                : ofSchema.isEmpty() ? "no differences" : "differences in the definitions",
             changing == 0 ? "" : "; skipped " + changing + " rows that were changing");
-    return differing.sum() == 0;
+    return Stream.concat(differences.stream(), ofSchema.stream()).findFirst();
+  }
+
+  /** Compares some rows of some tables, and returns one of the differences. */
+  Optional<String> only(List<Table> tables, ChangedKeys keys) throws SQLException {
+    compare(tables, keys::filters);
+    return differences.stream().findFirst();
+  }
+
+  private void compare(List<Table> tables, Function<Table, List<KeyFilter>> filtersOf)
+      throws SQLException {
+    Parallel.run(
+        snapshots.workers(),
+        tables,
+        (worker, table) -> {
+          TableComparison comparison = new TableComparison(table, snapshots.skipped(table), rows);
+          List<KeyFilter> filters = filtersOf.apply(table);
+          List<String> lines =
+              filters.isEmpty()
+                  ? comparison.run(worker.source(), worker.target())
+                  : comparison.run(worker.source(), worker.target(), filters);
+          if (lines.isEmpty()) {
+            return;
+          }
+          if (postponed != null && !worker.source().isIsolated(table)) {
+            postponed.add(table);
+          } else {
+            differences.add(lines.getFirst());
+            steps.out().println(String.join(System.lineSeparator(), lines));
+          }
+        },
+        () -> steps.out().printf("  %d rows compared%n", rows.sum()));
   }
 }

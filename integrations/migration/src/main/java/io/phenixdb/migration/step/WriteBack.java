@@ -1,8 +1,13 @@
 package io.phenixdb.migration.step;
 
+import io.phenixdb.migration.destination.Target;
+import io.phenixdb.migration.destination.TargetCatalog;
 import io.phenixdb.migration.destination.TargetFeed;
 import io.phenixdb.migration.model.Row;
+import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.Standby;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -26,12 +32,22 @@ final class WriteBack implements AutoCloseable {
   private static final String DIRECTION = "target to source";
   private static final Duration POLL = Duration.ofMillis(500);
 
+  private static final int COPIED_ROWS = 1000;
+
+  private final Target target;
   private final Standby.Writer writer;
   private final TargetFeed feed;
   private final Lag lag;
   private long position;
 
   WriteBack(Migration migration, Lag lag) throws SQLException {
+    this.target = migration.target();
+    Map<TableName, Set<String>> columns = new TargetCatalog(target.control()).columns();
+    migration
+        .tables()
+        .forEach(table ->
+            TargetFeed.requireSameColumns(table, columns.getOrDefault(table.target(), Set.of())));
+    migration.suspendTriggers();
     this.writer = migration.standby().writer();
     try {
       this.position = writer.position();
@@ -43,6 +59,7 @@ final class WriteBack implements AutoCloseable {
     this.lag = lag;
   }
 
+  /** The feed, which closes with this object. */
   TargetFeed feed() {
     return feed;
   }
@@ -57,14 +74,7 @@ final class WriteBack implements AutoCloseable {
     Instant start = Instant.now();
     while (position < until) {
       TargetFeed.Batch batch = feed.read(position, until);
-      writer.advance(
-          position,
-          batch.end(),
-          () -> {
-            for (Map.Entry<Table, List<TargetFeed.Entry>> table : batch.changes().entrySet()) {
-              write(table.getKey(), table.getValue());
-            }
-          });
+      writer.advance(position, batch.end(), () -> write(batch, List.of()));
       position = batch.end();
       lag.record(
           DIRECTION,
@@ -80,33 +90,70 @@ final class WriteBack implements AutoCloseable {
     }
   }
 
+  /** Replaces all rows of some tables and catches up, in one transaction. Their writers wait. */
+  void replace(List<Table> tables) throws SQLException {
+    try (SqlConnection session = target.connect()) {
+      session.execute("BEGIN ISOLATION LEVEL READ COMMITTED");
+      session.execute(
+          "LOCK TABLE "
+              + SqlText.join(tables, table -> table.target().sql(), ", ")
+              + " IN EXCLUSIVE MODE");
+      long until = feed.mark();
+      writer.advance(
+          position,
+          until,
+          () -> {
+            for (long at = position; at < until; ) {
+              TargetFeed.Batch batch = feed.read(at, until);
+              write(batch, tables);
+              at = batch.end();
+            }
+            for (Table table : tables) {
+              replace(table, session);
+            }
+          });
+      position = until;
+    }
+  }
+
+  private void replace(Table table, SqlConnection session) throws SQLException {
+    writer.deleteAll(table);
+    List<Row> rows = new ArrayList<>();
+    Target.read(
+        session,
+        Target.allRows(table),
+        row -> {
+          rows.add(row);
+          if (rows.size() == COPIED_ROWS) {
+            writer.insert(table, rows);
+            rows.clear();
+          }
+        });
+    writer.insert(table, rows);
+  }
+
+  private void write(TargetFeed.Batch batch, List<Table> except) throws SQLException {
+    for (Map.Entry<Table, List<TargetFeed.Entry>> table : batch.changes().entrySet()) {
+      if (!except.contains(table.getKey())) {
+        write(table.getKey(), table.getValue());
+      }
+    }
+  }
+
   private void write(Table table, List<TargetFeed.Entry> entries) throws SQLException {
+    Map<Row, Integer> surplus = new LinkedHashMap<>();
+    entries.forEach(entry -> surplus.merge(entry.row(), entry.added() ? 1 : -1, Integer::sum));
     List<Row> deleted = new ArrayList<>();
     List<Row> inserted = new ArrayList<>();
-    if (table.hasKey()) {
-      Map<Row, TargetFeed.Entry> latest = new LinkedHashMap<>();
-      for (TargetFeed.Entry entry : entries) {
-        if (latest.put(table.identity(entry.row()), entry) == null
-            && !entry.kind().equals("INSERT")) {
-          deleted.add(entry.row());
-        }
-      }
-      latest.values().stream()
-          .filter(entry -> !entry.kind().equals("DELETE"))
-          .forEach(entry -> inserted.add(entry.row()));
-    } else {
-      Map<Row, Integer> surplus = new LinkedHashMap<>();
-      entries.forEach(entry ->
-          surplus.merge(entry.row(), entry.kind().equals("DELETE") ? -1 : 1, Integer::sum));
-      surplus.forEach((row, count) ->
-          (count < 0 ? deleted : inserted).addAll(Collections.nCopies(Math.abs(count), row)));
-    }
+    surplus.forEach((row, count) ->
+        (count < 0 ? deleted : inserted).addAll(Collections.nCopies(Math.abs(count), row)));
     writer.delete(table, deleted);
     writer.insert(table, inserted);
   }
 
   @Override
-  public void close() {
+  public void close() throws SQLException {
     writer.close();
+    feed.close();
   }
 }

@@ -73,6 +73,16 @@ abstract class EmbeddedSource implements Source {
   }
 
   @Override
+  public final Optional<String> cutoverObstacle(List<Table> tables) {
+    return followObstacle(tables);
+  }
+
+  @Override
+  public final List<String> effects(List<Table> tables) {
+    return List.of();
+  }
+
+  @Override
   public final ChangeLog changeLog(String migration, List<Table> tables) {
     throw new MigrationException(product + NO_LOG);
   }

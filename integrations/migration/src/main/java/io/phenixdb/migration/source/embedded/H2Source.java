@@ -5,6 +5,7 @@ import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
+import io.phenixdb.migration.source.Audit;
 import io.phenixdb.migration.source.JdbcReader;
 import io.phenixdb.migration.source.Snapshot;
 import java.sql.Array;
@@ -56,13 +57,18 @@ public final class H2Source extends EmbeddedSource {
     connection.jdbc().setAutoCommit(false);
     return new JdbcReader(connection) {
       @Override
+      public Audit audit() {
+        return new H2Audit(connection);
+      }
+
+      @Override
       protected ValueReader reader(Column column) {
         return H2Source.reader(column.type().sql());
       }
     };
   }
 
-  private static JdbcReader.ValueReader reader(String type) {
+  static JdbcReader.ValueReader reader(String type) {
     if (type.endsWith("[]")) {
       JdbcReader.ValueReader element = reader(type.substring(0, type.length() - 2));
       return (result, index) -> array(result.getArray(index), element);

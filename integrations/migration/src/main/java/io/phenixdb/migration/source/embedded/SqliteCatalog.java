@@ -12,11 +12,13 @@ import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.model.ValueKind;
 import io.phenixdb.migration.source.ForeignSql;
 import io.phenixdb.migration.source.TableDefinitions;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,10 +40,19 @@ final class SqliteCatalog {
           LEFT JOIN pragma_table_list l ON l.name = m.name AND m.type = 'table'
         WHERE m.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY m.name\
         """;
-    for (Row object : connection.rows(sql)) {
+    List<Row> objects = connection.rows(sql);
+    Set<String> ofModules = tablesOfModules(objects);
+    for (Row object : objects) {
       String name = object.text(1);
       switch (object.text(0)) {
-        case "table" -> readTable(name, foreign.tokens(object.text(2)));
+        case "table", "shadow" -> {
+          if (ofModules.contains(name)) {
+            definitions.add(
+                Definition.leftOut("shadow table", name, "it stores the data of a virtual table"));
+          } else {
+            readTable(name, foreign.tokens(object.text(2)));
+          }
+        }
         case "view" ->
             definitions.add(
                 Definition.of("view", name, foreign.translate(object.text(2)))
@@ -51,10 +62,30 @@ final class SqliteCatalog {
         case "virtual" ->
             definitions.add(
                 Definition.leftOut("virtual table", name, "it needs a module of SQLite"));
-        default -> {} // indexes are read with their tables; shadow tables belong to virtual ones
+        default -> {} // indexes are read with their tables
       }
     }
     return schema;
+  }
+
+  /**
+   * SQLite recognizes shadow tables by their names alone, which an application's table can have
+   * too. Creating the virtual tables in an empty database shows which tables they really own.
+   */
+  private static Set<String> tablesOfModules(List<Row> objects) throws SQLException {
+    try (SqlConnection empty =
+        new SqlConnection(DriverManager.getConnection("jdbc:sqlite::memory:"))) {
+      for (Row object : objects) {
+        try {
+          if (object.text(0).equals("virtual")) {
+            empty.execute(object.text(2));
+          }
+        } catch (SQLException _) {
+          // Its tables are then copied like any other.
+        }
+      }
+      return Set.copyOf(empty.texts("SELECT name FROM sqlite_master"));
+    }
   }
 
   private void readTable(String name, List<ForeignSql.Token> statement) throws SQLException {
@@ -102,7 +133,7 @@ final class SqliteCatalog {
     readDefaults(of, columns);
     readChecks(of, statement);
     readIndexes(of, indexes);
-    readForeignKeys(of);
+    readForeignKeys(of, deferredKeys(statement));
   }
 
   /** Follows SQLite's rules of affinity. SQLite enforces no length, precision or scale. */
@@ -217,14 +248,38 @@ final class SqliteCatalog {
     }
   }
 
-  private void readForeignKeys(TableDefinitions of) throws SQLException {
+  /** Whether each foreign key is deferred, by its ID. SQLite numbers them from the last one. */
+  private static List<Boolean> deferredKeys(List<ForeignSql.Token> statement) {
+    List<ForeignSql.Token> words =
+        statement.stream().filter(token -> token.kind() != ForeignSql.Kind.SPACE).toList();
+    List<Boolean> deferred = new ArrayList<>();
+    for (int i = 0; i < words.size(); i++) {
+      if (words.get(i).is("REFERENCES")) {
+        deferred.addFirst(false);
+      } else if (words.get(i).is("DEFERRABLE") && !deferred.isEmpty()) {
+        deferred.set(
+            0,
+            !words.get(i - 1).is("NOT")
+                && words.get(i + 1).is("INITIALLY")
+                && words.get(i + 2).is("DEFERRED"));
+      }
+    }
+    return deferred;
+  }
+
+  private void readForeignKeys(TableDefinitions of, List<Boolean> deferred) throws SQLException {
     String sql =
         "SELECT id, \"from\", \"to\", on_update, on_delete, \"table\" FROM pragma_foreign_key_list(?) ORDER BY id, seq";
     TableDefinitions.grouped(connection.rows(sql, of.table().source().name()))
         .forEach((id, parts) -> {
           TableName parent =
               TableName.inDefaultSchema(ForeignSql.targetName(parts.getFirst().text(4)));
-          definitions.add(of.foreignKey(of.table().target().name() + "_fkey" + id, parent, parts));
+          definitions.add(
+              of.foreignKey(
+                  of.table().target().name() + "_fkey" + id,
+                  parent,
+                  parts,
+                  deferred.get(Integer.parseInt(id))));
         });
   }
 }

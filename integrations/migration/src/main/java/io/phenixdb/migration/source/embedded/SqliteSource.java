@@ -7,6 +7,8 @@ import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.ValueKind;
+import io.phenixdb.migration.source.Audit;
 import io.phenixdb.migration.source.JdbcReader;
 import io.phenixdb.migration.source.Snapshot;
 import java.nio.charset.Charset;
@@ -85,6 +87,11 @@ public final class SqliteSource extends EmbeddedSource {
       this.encoding = encoding;
     }
 
+    @Override
+    public Audit audit() {
+      return new SqliteAudit(connection);
+    }
+
     /** Only a key of integers can be split. */
     @Override
     public Row bounds(Table table, Column column) throws SQLException {
@@ -105,6 +112,10 @@ public final class SqliteSource extends EmbeddedSource {
         Object value = result.getObject(index);
         if (value instanceof String marked) {
           value = decode(HexFormat.of().parseHex(marked, 1, marked.length()), encoding);
+        } else if (value instanceof byte[] bytes
+            && column.type().sql().equals("text")
+            && column.type().kind() == ValueKind.EXACT) {
+          value = decode(bytes, encoding);
         }
         if (value == null) {
           return null;
@@ -142,7 +153,7 @@ public final class SqliteSource extends EmbeddedSource {
               timestamp(text).toLocalTime().equals(LocalTime.MIDNIGHT)
                   ? withEra(timestamp(text).toLocalDate(), "")
                   : null;
-          case "time" -> text(LocalTime.parse(text));
+          case "time" -> text(timestamp("2000-01-01 " + text).toLocalTime());
           case "timestamp" -> text(timestamp(text));
           default -> text;
         };
@@ -153,7 +164,11 @@ public final class SqliteSource extends EmbeddedSource {
 
     /** Reads SQLite's ISO forms. Like SQLite's functions, it converts a time with a zone to UTC. */
     private static LocalDateTime timestamp(String text) {
-      String iso = text.replace(' ', 'T');
+      String iso =
+          text.stripTrailing()
+              .toUpperCase(Locale.ROOT)
+              .replaceFirst("\\s+(?=[-+Z])", "")
+              .replaceFirst("[\\sT]+", "T");
       int time = iso.indexOf('T');
       if (time < 0) {
         return LocalDate.parse(iso).atStartOfDay();

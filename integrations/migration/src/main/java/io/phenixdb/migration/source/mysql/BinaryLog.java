@@ -1,5 +1,6 @@
 package io.phenixdb.migration.source.mysql;
 
+import com.github.shyiko.mysql.binlog.event.Event;
 import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
@@ -8,6 +9,8 @@ import io.phenixdb.migration.source.ChangeLog;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change log of MySQL and MariaDB. The server keeps it regardless of its readers, so nothing is
@@ -15,6 +18,7 @@ import java.util.Optional;
  */
 final class BinaryLog implements ChangeLog {
   private static final int OFFSET_BITS = 32;
+  private static final int FIRST_OFFSET = 4;
   private static final int SYNTAX_ERROR = 1064;
   private static final int ACCESS_DENIED = 1227;
 
@@ -50,8 +54,11 @@ final class BinaryLog implements ChangeLog {
     return position(status.text(0), status.number(1));
   }
 
-  /** Why the user cannot read all changes of a database from the log, if there is a reason. */
-  static Optional<String> obstacle(SqlConnection connection, String database) throws SQLException {
+  /**
+   * Why the user cannot read all changes of the current database from the log, if there is a
+   * reason.
+   */
+  static Optional<String> obstacle(SqlConnection connection) throws SQLException {
     Row status;
     try {
       status = status(connection);
@@ -61,9 +68,11 @@ final class BinaryLog implements ChangeLog {
       }
       return Optional.of("the user lacks the privilege REPLICATION CLIENT");
     }
+    FollowedTables names = new FollowedTables(connection, List.of());
     boolean included =
-        status.text(2).isEmpty() || List.of(status.text(2).split(",")).contains(database);
-    if (!included || List.of(status.text(3).split(",")).contains(database)) {
+        status.text(2).isEmpty()
+            || Stream.of(status.text(2).split(",")).anyMatch(names::isDatabase);
+    if (!included || Stream.of(status.text(3).split(",")).anyMatch(names::isDatabase)) {
       return Optional.of("the binary log omits the database");
     }
     String versioned =
@@ -95,9 +104,9 @@ final class BinaryLog implements ChangeLog {
       for (Row file : connection.rows("SHOW BINARY LOGS")) {
         if (position(file.text(0), offset(position)) == position
             && offset(position) <= file.number(1)) {
-          BinlogEvents events =
-              new BinlogEvents(source.address(), source.timeout(), file.text(0), offset(position));
-          return new BinlogReader(events, source.address().database(), tables, position);
+          FollowedTables followed = new FollowedTables(connection, tables);
+          return new BinlogReader(
+              open(file.text(0), position, this::findPrepared), followed, source);
         }
       }
     }
@@ -105,6 +114,41 @@ final class BinaryLog implements ChangeLog {
         "the source has purged or reset file %d of its binary log, so changes may be missing. %s"
             .formatted(position >>> OFFSET_BITS, MigrationException.START_AGAIN));
   }
+
+  private BinlogGroups open(String file, long position, BinlogGroups.EarlierTransactions earlier) {
+    return new BinlogGroups(
+        new BinlogEvents(source.address(), source.timeout(), file, offset(position)),
+        position,
+        earlier);
+  }
+
+  /** Searches the files from the newest to the oldest. */
+  private @Nullable List<Event> findPrepared(String xid, long before) throws SQLException {
+    try (SqlConnection connection = source.connect()) {
+      for (Row file : connection.rows("SHOW BINARY LOGS").reversed()) {
+        long start = position(file.text(0), FIRST_OFFSET);
+        if (start >= before) {
+          continue;
+        }
+        try (BinlogGroups groups = open(file.text(0), start, (_, _) -> null)) {
+          List<Event> found =
+              groups.preparedAt(Math.min(before, position(file.text(0), file.number(1))), xid);
+          if (found != null) {
+            return found;
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public List<Table> uncovered() {
+    return List.of();
+  }
+
+  @Override
+  public void cover() {}
 
   @Override
   public void stop() {}

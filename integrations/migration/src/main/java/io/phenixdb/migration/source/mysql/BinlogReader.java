@@ -4,173 +4,180 @@ import com.github.shyiko.mysql.binlog.event.ByteArrayEventData;
 import com.github.shyiko.mysql.binlog.event.Event;
 import com.github.shyiko.mysql.binlog.event.EventHeaderV4;
 import com.github.shyiko.mysql.binlog.event.EventType;
-import com.github.shyiko.mysql.binlog.event.MariadbGtidEventData;
 import com.github.shyiko.mysql.binlog.event.QueryEventData;
-import com.github.shyiko.mysql.binlog.event.RotateEventData;
 import io.phenixdb.migration.model.Change;
 import io.phenixdb.migration.model.LogEvent;
 import io.phenixdb.migration.model.MigrationException;
+import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.source.ChangeLog;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of a binary log into transactions. The log consists of groups of events: a group
- * is a transaction, or one statement that commits by itself.
+ * Turns the groups of a binary log into changes. What it does not know to be harmless, it reports.
  */
 final class BinlogReader implements ChangeLog.Reader {
-  private final BinlogEvents events;
-  private final String database;
-  private final Map<String, Table> tables = new HashMap<>();
+  /** The flag of statements that use a temporary table, which can hide a followed one. */
+  private static final int THREAD_SPECIFIC = 4;
+
+  private static final int KEYS_PER_QUERY = 500;
+
+  private final BinlogGroups groups;
+  private final FollowedTables tables;
+  private final MySqlSource source;
   private final RowImages images;
   private final Queue<LogEvent> decoded = new ArrayDeque<>();
-  private Group group = Group.NONE;
+  private BinlogGroups.@Nullable Part part;
+  private Iterator<Event> remaining = Collections.emptyIterator();
+  private long start;
   private boolean changed;
-  private long fileStart;
+  private @Nullable SqlConnection connection;
+  private boolean knownUnreachable;
 
-  /** The end of the last complete group, or of the last event outside of groups. */
-  private long position;
-
-  private enum Group {
-    NONE,
-    STATEMENT,
-    TRANSACTION
-  }
-
-  BinlogReader(BinlogEvents events, String database, List<Table> migrated, long position) {
-    this.events = events;
-    this.database = database;
-    this.position = position;
-    this.fileStart = position - BinaryLog.offset(position);
-    migrated.forEach(table -> tables.put(table.source().name(), table));
-    this.images = new RowImages(database, tables, new HashMap<>());
+  BinlogReader(BinlogGroups groups, FollowedTables tables, MySqlSource source) {
+    this.groups = groups;
+    this.tables = tables;
+    this.source = source;
+    this.images = new RowImages(tables, source.characterSets(), new HashMap<>());
   }
 
   @Override
   public @Nullable LogEvent next() throws SQLException {
     while (decoded.isEmpty()) {
-      Event event = events.next();
-      if (event == null) {
-        return null;
+      if (remaining.hasNext()) {
+        decode(remaining.next());
+      } else if (part != null && part.end() > start) {
+        decoded.add(
+            changed ? new LogEvent.Commit(part.end(), part.time()) : new LogEvent.Idle(part.end()));
+        changed = false;
+        part = null;
+      } else {
+        part = groups.next();
+        if (part == null) {
+          return null;
+        }
+        start = part.start();
+        remaining = part.events().iterator();
       }
-      decode(event);
     }
     return decoded.remove();
   }
 
-  private void decode(Event event) {
+  private void decode(Event event) throws SQLException {
     EventHeaderV4 header = event.getHeader();
     EventType type = header.getEventType();
     switch (type) {
-      case ROTATE -> {
-        RotateEventData next = event.getData();
-        fileStart = BinaryLog.position(next.getBinlogFilename(), 0);
-        advance(fileStart + next.getBinlogPosition(), header);
-      }
-      case MARIADB_GTID -> {
-        int flags = event.<MariadbGtidEventData>getData().getFlags();
-        group =
-            (flags & MariadbGtidEventData.FL_STANDALONE) != 0 ? Group.STATEMENT : Group.TRANSACTION;
-      }
-      case GTID, ANONYMOUS_GTID, GTID_TAGGED -> group = Group.STATEMENT;
       case TABLE_MAP -> images.describe(event.getData());
       case QUERY -> statement(event.getData(), header);
-      case XID -> endGroup(header);
-      case XA_PREPARE -> {
-        requireNoChanges("an XA transaction");
-        endGroup(header);
-      }
-      case HEARTBEAT, HEARTBEAT_V2 -> {}
-      case UNKNOWN, INCIDENT, TRANSACTION_PAYLOAD, PARTIAL_UPDATE_ROWS_EVENT, EXECUTE_LOAD_QUERY ->
-          throw unsupported("an event of the type " + type);
-      default -> {
-        if (EventType.isRowMutation(type)) {
+      case WRITE_ROWS, UPDATE_ROWS, DELETE_ROWS, EXT_WRITE_ROWS, EXT_UPDATE_ROWS, EXT_DELETE_ROWS ->
           images.changes(type, event.<ByteArrayEventData>getData().getData()).forEach(this::add);
-        } else if (group == Group.NONE) {
-          advance(fileStart + header.getNextPosition(), header);
-        }
-      }
+      default -> add(new LogEvent.Unknown(start, "an event of the type " + type));
     }
   }
 
-  private void statement(QueryEventData query, EventHeaderV4 header) {
-    LoggedStatement statement =
-        new LoggedStatement(query.getSql(), query.getDatabase(), database, tables);
-    switch (statement.verb()) {
-      case "BEGIN" -> group = Group.TRANSACTION;
-      case "COMMIT" -> group = Group.STATEMENT;
-      case "XA" ->
-          group =
-              statement.has("START") || statement.has("END") ? Group.TRANSACTION : Group.STATEMENT;
-      case "ROLLBACK" -> {
-        requireNoChanges("a rollback in a transaction that has changed a non-transactional table");
-        group = statement.has("TO") ? group : Group.STATEMENT;
-      }
-      case "TRUNCATE" ->
-          statement.tables().forEach(table -> add(new Change.Truncate(table, table.target())));
-      case "INSERT", "UPDATE", "DELETE", "REPLACE" -> {
-        for (Table table : statement.tables()) {
-          throw unsupported("a change of table " + table.source() + " as a statement, not as rows");
+  private void statement(QueryEventData query, EventHeaderV4 header) throws SQLException {
+    LoggedStatement statement = new LoggedStatement(query.getSql(), query.getDatabase());
+    LoggedStatement.Effect effect = statement.effect();
+    List<Table> named =
+        effect.names().stream()
+            .flatMap(name -> Stream.ofNullable(tables.find(name.schema(), name.name())))
+            .toList();
+    switch (effect.action()) {
+      case NONE -> knownUnreachable = false;
+      case TRUNCATE, ALTER -> {
+        for (Table table : named) {
+          if (effect.action() == LoggedStatement.Action.ALTER
+              || (header.getFlags() & THREAD_SPECIFIC) != 0) {
+            throw MigrationException.altered(table.source(), statement.toString());
+          }
+          add(new Change.Truncate(table, table.target()));
         }
       }
-      default -> {
-        statement.requireRowsKept();
-        if (statement.verb().equals("ALTER") && !statement.tables().isEmpty()) {
-          decoded.add(new LogEvent.Described());
+      case DROP_DATABASE -> {
+        if (tables.isDatabase(effect.names().getFirst().name())) {
+          throw new MigrationException(
+              "the source's database was dropped during the migration: "
+                  + statement
+                  + ". "
+                  + MigrationException.START_AGAIN);
         }
       }
-    }
-    if (group != Group.TRANSACTION) {
-      endGroup(header);
+      case WRITE -> {
+        if (statement.mentions(tables::isDatabase) || !isUnreachable()) {
+          add(
+              new LogEvent.Unknown(
+                  start, "a change as a statement, not as rows (" + statement + ")"));
+        }
+      }
+      case UNKNOWN -> add(new LogEvent.Unknown(start, "the statement " + statement));
     }
   }
 
-  private void add(Change change) {
+  /** Whether it is certain that no view, trigger or routine of another database names this one. */
+  private boolean isUnreachable() throws SQLException {
+    String sql =
+        """
+        SELECT 1 FROM information_schema.views WHERE table_schema NOT IN (DATABASE(), 'sys', 'mysql') AND LOCATE(DATABASE(), view_definition)
+        UNION ALL SELECT 1 FROM information_schema.triggers
+          WHERE trigger_schema NOT IN (DATABASE(), 'sys') AND LOCATE(LOWER(DATABASE()), LOWER(action_statement))
+        UNION ALL SELECT 1 FROM information_schema.routines
+          WHERE routine_schema NOT IN (DATABASE(), 'sys', 'mysql') AND LOCATE(LOWER(DATABASE()), LOWER(routine_definition))
+        """;
+    knownUnreachable =
+        knownUnreachable
+            || (new MySqlRequirements(connection()).seesAllDefinitions()
+                && connection().rows(sql).isEmpty());
+    return knownUnreachable;
+  }
+
+  private void add(LogEvent event) {
     if (!changed) {
       changed = true;
-      decoded.add(new LogEvent.Begin(position));
+      decoded.add(new LogEvent.Begin(start));
     }
-    decoded.add(change);
+    decoded.add(event);
   }
 
-  private void endGroup(EventHeaderV4 header) {
-    group = Group.NONE;
-    advance(fileStart + header.getNextPosition(), header);
+  private SqlConnection connection() throws SQLException {
+    if (connection == null) {
+      connection = source.connect();
+    }
+    return connection;
   }
 
-  private void advance(long reached, EventHeaderV4 header) {
-    if (changed && reached <= position) {
-      throw unsupported("a file of more than 4 GiB");
+  @Override
+  public List<String> collationKeys(String collation, List<String> strings) throws SQLException {
+    // Trailing blanks have weights even in collations that ignore them.
+    String string =
+        "CONVERT(? USING %s) COLLATE %s".formatted(collation.split("_", 2)[0], collation);
+    List<String> keys = new ArrayList<>();
+    for (List<String> some :
+        strings.stream().gather(Gatherers.windowFixed(KEYS_PER_QUERY)).toList()) {
+      String rows =
+          IntStream.range(0, some.size())
+              .mapToObj(i -> "SELECT " + i + " AS n, " + string + " AS s")
+              .collect(Collectors.joining(" UNION ALL "));
+      keys.addAll(
+          connection()
+              .texts(
+                  "SELECT HEX(WEIGHT_STRING(IF(s = RTRIM(s), RTRIM(s), s))) FROM ("
+                      + rows
+                      + ") strings ORDER BY n",
+                  some.toArray()));
     }
-    if (reached > position) {
-      position = reached;
-      decoded.add(
-          changed
-              ? new LogEvent.Commit(reached, Instant.ofEpochMilli(header.getTimestamp()))
-              : new LogEvent.Idle(reached));
-      changed = false;
-    }
-  }
-
-  private void requireNoChanges(String what) {
-    if (changed) {
-      throw unsupported(what);
-    }
-  }
-
-  private static MigrationException unsupported(String what) {
-    return new MigrationException(
-        "the binary log contains "
-            + what
-            + ", which cannot be followed. "
-            + MigrationException.START_AGAIN);
+    return keys;
   }
 
   @Override
@@ -178,6 +185,9 @@ final class BinlogReader implements ChangeLog.Reader {
 
   @Override
   public void close() {
-    events.close();
+    groups.close();
+    if (connection != null) {
+      connection.close();
+    }
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.migration.model.Cascade;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.Fact;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
@@ -15,8 +16,11 @@ import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.ForeignSql;
 import io.phenixdb.migration.source.TableDefinitions;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,15 +35,23 @@ final class MySqlCatalog {
   private final String database;
   private final ForeignSql foreign;
   private final boolean mariaDb;
+  private final MySqlExpressions expressions;
+  private final ColumnProbe probe;
+
+  /** By the name of the table and the target's name of the column. */
+  private final Map<List<String>, String> collations = new HashMap<>();
+
   private final Schema schema = new Schema();
   private final List<Definition> definitions = schema.definitions();
   private final Map<String, TableDefinitions> tables = new LinkedHashMap<>();
 
-  MySqlCatalog(SqlConnection connection, String database) throws SQLException {
+  MySqlCatalog(SqlConnection connection) throws SQLException {
     this.connection = connection;
-    this.database = database;
+    this.database = connection.row("SELECT DATABASE()").text(0);
     this.foreign = new ForeignSql(ForeignSql.Dialect.MYSQL, database);
     this.mariaDb = connection.row("SELECT VERSION()").text(0).contains("MariaDB");
+    this.expressions = new MySqlExpressions(connection, foreign, mariaDb);
+    this.probe = new ColumnProbe(connection, schema.warnings());
   }
 
   Schema read() throws SQLException {
@@ -78,6 +90,12 @@ final class MySqlCatalog {
     readChecks();
     readForeignKeys();
     readViewsAndPrograms();
+    if (!new MySqlRequirements(connection).seesAllTables()) {
+      schema
+          .warnings()
+          .add(
+              "the user lacks the privilege SELECT on the whole database: tables and columns that it cannot see are not migrated");
+    }
     if (columns.values().stream()
         .flatMap(List::stream)
         .anyMatch(column -> column.text(6).endsWith("_ci"))) {
@@ -95,6 +113,11 @@ final class MySqlCatalog {
 
   private void noteStorage(Row table) {
     String name = table.text(0);
+    schema
+        .facts()
+        .add(
+            Fact.ofTable(
+                Fact.Kind.DEFINITION, new TableName("", name), "the engine", table.text(2)));
     if (!table.text(2).equals("InnoDB")) {
       schema
           .warnings()
@@ -113,18 +136,18 @@ final class MySqlCatalog {
     }
   }
 
-  private void readTable(String name, List<Row> columns, Map<String, List<Row>> indexes) {
+  private void readTable(String name, List<Row> columns, Map<String, List<Row>> indexes)
+      throws SQLException {
     TableName target = TableName.inDefaultSchema(ForeignSql.targetName(name));
     List<String> key =
         indexes.getOrDefault("PRIMARY", List.of()).stream()
             .map(part -> ForeignSql.targetName(part.text(0)))
             .toList();
-    Table table =
-        new Table(
-            new TableName("", name),
-            target,
-            columns.stream().map(row -> column(target, row)).toList(),
-            Table.Shape.withKey(key));
+    List<Column> declared = new ArrayList<>();
+    for (Row row : columns) {
+      declared.add(column(name, row));
+    }
+    Table table = new Table(new TableName("", name), target, declared, Table.Shape.withKey(key));
     TableDefinitions of = new TableDefinitions(table);
     schema.tables().add(table);
     tables.put(name, of);
@@ -135,23 +158,43 @@ final class MySqlCatalog {
     indexes.forEach((index, parts) -> definitions.add(index(of, index, parts)));
   }
 
-  private Column column(TableName table, Row row) {
+  private Column column(String table, Row row) throws SQLException {
+    String sourceType = probe.type(table, row.text(0), row.text(1));
     String name = ForeignSql.targetName(row.text(0));
     boolean counted = row.text(3).contains("auto_increment");
     Column.Type type =
-        new MySqlType(row.text(1)).target(SqlText.identifier(table.name() + "_" + name), counted);
+        new MySqlType(sourceType)
+            .target(SqlText.identifier(ForeignSql.targetName(table) + "_" + name), counted);
     return new Column(
         row.text(0),
         name,
-        row.text(1),
+        sourceType,
         type,
         !row.flag(2),
-        foreign.translate(row.text(4)),
+        expressions.translate(table, row.text(4)),
         counted ? Column.AUTO_INCREMENT : "");
   }
 
-  private void readColumnDetails(TableDefinitions of, Column column, Row row) {
+  private void readColumnDetails(TableDefinitions of, Column column, Row row) throws SQLException {
     Table table = of.table();
+    if (row.get(6) != null && !row.text(6).equals("binary")) {
+      collations.put(List.of(table.source().name(), column.name()), row.text(6));
+      schema
+          .facts()
+          .add(
+              Fact.ofTable(
+                  Fact.Kind.DEFINITION,
+                  table.source(),
+                  "the collation of column " + column.sourceName(),
+                  row.text(6)));
+    }
+    if (column.isGenerated()) {
+      schema
+          .warnings()
+          .add(
+              "generated column %s.%s: %s"
+                  .formatted(table.source(), column.sourceName(), TableDefinitions.UNTRANSLATED));
+    }
     MySqlType type = new MySqlType(column.sourceType());
     String quoted = SqlText.identifier(column.name());
     if (!type.enumLabels().isEmpty()) {
@@ -171,12 +214,18 @@ final class MySqlCatalog {
     }
     String given = row.get(5);
     if (given != null && !(mariaDb && given.equals("NULL")) && !column.isGenerated()) {
-      boolean expression =
-          mariaDb || row.text(3).contains("DEFAULT_GENERATED") || given.startsWith("b'");
+      boolean constant =
+          mariaDb
+              ? given.startsWith("'") || given.startsWith("x'")
+              : !row.text(3).contains("DEFAULT_GENERATED")
+                  && !column.sourceType().startsWith("bit");
+      String name = table.source().name();
       definitions.add(
           of.columnDefault(
               column.sourceName(),
-              expression ? defaultOf(column, type, given) : SqlText.literal(given)));
+              constant
+                  ? SqlText.literal(constantDefault(name, column, given))
+                  : defaultOf(name, column, type, given)));
     }
     if (row.text(3).toLowerCase(Locale.ROOT).contains("on update")) {
       String body =
@@ -186,7 +235,25 @@ final class MySqlCatalog {
     }
   }
 
-  private String defaultOf(Column column, MySqlType type, String expression) {
+  private String constantDefault(String table, Column column, String shown) throws SQLException {
+    boolean binary = column.type().sql().equals("bytea");
+    boolean hexadecimal =
+        mariaDb
+            ? shown.startsWith("x'")
+            : shown.startsWith("0x") && !column.sourceType().contains(MySqlType.CHARACTER_SET);
+    if ((hexadecimal || shown.contains("?"))
+        && probe.constantDefault(table, column).orElse(null) instanceof String exact) {
+      return exact;
+    }
+    String text =
+        mariaDb ? foreign.tokens(shown).getLast().text() : shown.substring(hexadecimal ? 2 : 0);
+    byte[] bytes =
+        hexadecimal ? HexFormat.of().parseHex(text) : text.getBytes(StandardCharsets.UTF_8);
+    return binary ? Row.hex(bytes) : new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private String defaultOf(String table, Column column, MySqlType type, String expression)
+      throws SQLException {
     if (expression.toLowerCase(Locale.ROOT).startsWith("current_timestamp")) {
       return now(column, type);
     }
@@ -194,13 +261,15 @@ final class MySqlCatalog {
       return SqlText.literal(
           new BigInteger(expression.substring(2, expression.length() - 1), 2).toString());
     }
-    return expression.equals("uuid()") ? "gen_random_uuid()" : foreign.translate(expression);
+    return expression.equals("uuid()")
+        ? "gen_random_uuid()"
+        : expressions.translate(table, expression);
   }
 
   /** The current time, with no more digits than the source's column can take back. */
   private static String now(Column column, MySqlType type) {
     String clock =
-        column.type().sql().equals("timestamptz") ? "CURRENT_TIMESTAMP" : "LOCALTIMESTAMP";
+        column.type().sql().startsWith("timestamptz") ? "CURRENT_TIMESTAMP" : "LOCALTIMESTAMP";
     int digits = type.fractionDigits();
     return digits == MICROSECOND_DIGITS
         ? clock
@@ -250,7 +319,9 @@ final class MySqlCatalog {
                 ? "%1$s IS NULL OR CAST(%1$s AS json) IS NOT NULL"
                     .formatted(row.text(2).substring("json_valid".length()))
                 : row.text(2);
-        definitions.add(of.check(row.text(1), foreign.translate(condition)));
+        definitions.add(
+            of.check(row.text(1), expressions.translate(row.text(0), condition))
+                .withRemark(condition.equals(row.text(2)) ? TableDefinitions.UNTRANSLATED : ""));
       }
     }
   }
@@ -275,22 +346,25 @@ final class MySqlCatalog {
   private void foreignKey(TableDefinitions of, String name, List<Row> parts) {
     Row first = parts.getFirst();
     TableName child = of.table().source();
-    if (!first.text(5).equals(database)) {
-      definitions.add(
-          Definition.leftOut("foreign key", child + "." + name, "it references another database"));
-      return;
-    }
+    boolean local = first.text(5).equals(database);
     definitions.add(
-        of.foreignKey(
-            name, TableName.inDefaultSchema(ForeignSql.targetName(first.text(4))), parts));
+        local
+            ? of.foreignKey(
+                name, TableName.inDefaultSchema(ForeignSql.targetName(first.text(4))), parts)
+            : Definition.leftOut(
+                "foreign key", child + "." + name, "it references another database"));
+    List<String> columns = parts.stream().map(part -> ForeignSql.targetName(part.text(0))).toList();
     schema
         .cascades()
         .add(
             new Cascade(
-                new TableName("", first.text(4)),
+                new TableName(local ? "" : first.text(5), first.text(4)),
                 parts.stream().map(part -> ForeignSql.targetName(part.text(1))).toList(),
                 child,
-                parts.stream().map(part -> ForeignSql.targetName(part.text(0))).toList(),
+                columns,
+                columns.stream()
+                    .map(column -> collations.getOrDefault(List.of(child.name(), column), ""))
+                    .toList(),
                 action(first.text(3)),
                 action(first.text(2))));
   }

@@ -10,6 +10,7 @@ import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.source.Audit;
 import io.phenixdb.migration.source.ChangeLog;
 import io.phenixdb.migration.source.JdbcReader;
 import io.phenixdb.migration.source.ServerAddress;
@@ -17,6 +18,7 @@ import io.phenixdb.migration.source.Snapshot;
 import io.phenixdb.migration.source.Source;
 import io.phenixdb.migration.source.Standby;
 import io.phenixdb.migration.source.TableDefinitions;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,6 +33,22 @@ public final class MySqlSource implements Source {
   private static final String CONNECT_MILLIS = "10000";
   private static final int ACCESS_DENIED = 1227;
 
+  /** The settings that decide which rows and values a statement sees, or that would end it. */
+  private static final String SETTINGS =
+      """
+      SET NAMES utf8mb4, time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
+        sql_select_limit = 18446744073709551615, sql_big_selects = 1, sql_safe_updates = 0, sql_auto_is_null = 0,
+        sql_quote_show_create = 1, autocommit = 1, completion_type = 'NO_CHAIN', unique_checks = 1,
+        lock_wait_timeout = 15, net_write_timeout = 3600, wait_timeout = 2000000
+        /*!50708 , max_execution_time = 0 */ /*!80030 , show_gipk_in_create_table_and_information_schema = 1 */
+        /*M!100300 , max_statement_time = 0, idle_transaction_timeout = 0, idle_readonly_transaction_timeout = 0 */
+      """;
+
+  /** With these options, the drivers do not report the update count of each row. */
+  private static final List<String> BULK_OPTIONS =
+      List.of("useBulkStmts", "useBulkStmtsForInserts", "rewriteBatchedStatements");
+
+  private final CharacterSets characterSets = new CharacterSets(this);
   private final ServerAddress address;
   private final Duration timeout;
 
@@ -52,6 +70,17 @@ public final class MySqlSource implements Source {
     return timeout;
   }
 
+  CharacterSets characterSets() {
+    return characterSets;
+  }
+
+  /** The fetch size with which the connection's driver streams a result. */
+  static int streamingFetchSize(SqlConnection connection) throws SQLException {
+    return connection.jdbc().getMetaData().getDriverName().startsWith("MySQL")
+        ? Integer.MIN_VALUE
+        : JdbcReader.FETCH_ROWS;
+  }
+
   SqlConnection connect() throws SQLException {
     Properties properties =
         address.properties(
@@ -60,18 +89,29 @@ public final class MySqlSource implements Source {
                 CONNECT_MILLIS,
                 "socketTimeout",
                 Long.toString(timeout.toMillis())));
+    BULK_OPTIONS.forEach(option -> properties.put(option, "false"));
     String url = driverUrl();
     try {
       return new SqlConnection(
-          DriverManager.getConnection(url, properties),
-          "USE " + quote(address.database()),
-          """
-          SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES',
-            lock_wait_timeout = 15, net_write_timeout = 3600, wait_timeout = 2000000\
-          """);
+          logIn(url, properties), SETTINGS, "USE " + quote(address.database()));
     } catch (SQLException e) {
       throw new MigrationException(
           "cannot connect to the source " + address + ": " + MigrationException.reason(e), e);
+    }
+  }
+
+  /**
+   * MySQL's first login with a password needs TLS, which its own clients use unless told otherwise.
+   */
+  private static Connection logIn(String url, Properties properties) throws SQLException {
+    try {
+      return DriverManager.getConnection(url, properties);
+    } catch (SQLException e) {
+      if (!String.valueOf(e.getMessage()).contains("RSA public key")
+          || properties.putIfAbsent("sslMode", "trust") != null) {
+        throw e;
+      }
+      return DriverManager.getConnection(url, properties);
     }
   }
 
@@ -102,7 +142,7 @@ public final class MySqlSource implements Source {
   @Override
   public Schema schema() throws SQLException {
     try (SqlConnection connection = connect()) {
-      return new MySqlCatalog(connection, address.database()).read();
+      return new MySqlCatalog(connection).read();
     }
   }
 
@@ -170,24 +210,33 @@ public final class MySqlSource implements Source {
 
   @Override
   public Optional<String> followObstacle(List<Table> tables) throws SQLException {
-    Map<String, String> needed =
-        Map.of(
-            "log_bin", "ON",
-            "binlog_format", "ROW",
-            "binlog_row_image", "FULL",
-            "log_bin_compress", "OFF",
-            "binlog_transaction_compression", "OFF",
-            "binlog_row_value_options", "");
     try (SqlConnection connection = connect()) {
-      for (Row variable : connection.rows("SHOW GLOBAL VARIABLES LIKE '%bin%'")) {
-        String value = needed.get(variable.text(0));
-        if (value != null && !value.equals(variable.text(1))) {
-          return Optional.of(
-              "%s is '%s', not '%s'".formatted(variable.text(0), variable.text(1), value));
-        }
-      }
-      return BinaryLog.obstacle(connection, address.database());
+      return new MySqlRequirements(connection).followObstacle();
     }
+  }
+
+  @Override
+  public Optional<String> cutoverObstacle(List<Table> tables) throws SQLException {
+    try (SqlConnection connection = connect()) {
+      return new MySqlRequirements(connection)
+          .cutoverObstacle(MySqlStandby.definers(connection, tables));
+    }
+  }
+
+  @Override
+  public List<String> effects(List<Table> tables) throws SQLException {
+    List<String> effects =
+        new ArrayList<>(
+            List.of(
+                "copy, verify, cutover and rollback make writers wait while a snapshot opens",
+                "cutover creates a table, and on each table three triggers that refuse writes"));
+    try (SqlConnection connection = connect()) {
+      MySqlStandby.applicationTriggers(connection, tables)
+          .forEach(trigger ->
+              effects.add(
+                  "cutover drops trigger " + trigger.text(0) + " until rollback or finish"));
+    }
+    return effects;
   }
 
   @Override
@@ -200,7 +249,7 @@ public final class MySqlSource implements Source {
     return new MySqlStandby(this, migration, tables);
   }
 
-  private static final class Reader extends JdbcReader {
+  private final class Reader extends JdbcReader {
     Reader(SqlConnection connection) {
       super(connection);
     }
@@ -225,14 +274,18 @@ public final class MySqlSource implements Source {
       MySqlType type = new MySqlType(column.sourceType());
       return (result, index) -> {
         byte[] bytes = result.getBytes(index);
-        return bytes == null ? null : type.fromQuery(bytes);
+        return bytes == null ? null : type.fromQuery(bytes, characterSets);
       };
     }
 
     @Override
     protected int fetchSize() throws SQLException {
-      boolean mysqlDriver = connection.jdbc().getMetaData().getDriverName().startsWith("MySQL");
-      return mysqlDriver ? Integer.MIN_VALUE : super.fetchSize();
+      return streamingFetchSize(connection);
+    }
+
+    @Override
+    public Audit audit() {
+      return new MySqlAudit(connection);
     }
 
     @Override

@@ -43,30 +43,35 @@ final class MySqlStandby implements Standby {
         "SELECT trigger_name, event_object_table, definer FROM information_schema.triggers WHERE trigger_schema = DATABASE() ORDER BY action_order");
   }
 
-  private List<Row> applicationTriggers(SqlConnection connection) throws SQLException {
+  static List<String> definers(SqlConnection connection, List<Table> tables) throws SQLException {
+    return applicationTriggers(connection, tables).stream()
+        .map(row -> row.text(2))
+        .distinct()
+        .toList();
+  }
+
+  static List<Row> applicationTriggers(SqlConnection connection, List<Table> tables)
+      throws SQLException {
     Set<String> migrated =
         tables.stream().map(table -> table.source().name()).collect(Collectors.toSet());
     return triggers(connection).stream()
-        .filter(trigger -> migrated.contains(trigger.text(1)) && !trigger.text(0).startsWith(name))
+        .filter(trigger ->
+            migrated.contains(trigger.text(1)) && !trigger.text(0).startsWith("phenix_migration_"))
         .toList();
   }
 
   /** Creates a trigger for each definer, so that none is dropped that cannot be restored. */
-  @Override
-  public void checkPrivileges() throws SQLException {
-    try (SqlConnection connection = source.connect()) {
-      createPositionTable(connection);
-      for (String definer :
-          applicationTriggers(connection).stream().map(row -> row.text(2)).distinct().toList()) {
-        int at = definer.lastIndexOf('@');
-        connection.execute("DROP TRIGGER IF EXISTS " + name);
-        connection.execute(
-            "CREATE DEFINER = %s@%s TRIGGER %3$s BEFORE DELETE ON %3$s FOR EACH ROW BEGIN END"
-                .formatted(
-                    MySqlSource.quote(definer.substring(0, at)),
-                    MySqlSource.quote(definer.substring(at + 1)),
-                    name));
-      }
+  private void tryDefiners(SqlConnection connection) throws SQLException {
+    createPositionTable(connection);
+    for (String definer : definers(connection, tables)) {
+      int at = definer.lastIndexOf('@');
+      connection.execute("DROP TRIGGER IF EXISTS " + name);
+      connection.execute(
+          "CREATE DEFINER = %s@%s TRIGGER %3$s BEFORE DELETE ON %3$s FOR EACH ROW BEGIN END"
+              .formatted(
+                  MySqlSource.quote(definer.substring(0, at)),
+                  MySqlSource.quote(definer.substring(at + 1)),
+                  name));
     }
   }
 
@@ -81,11 +86,12 @@ final class MySqlStandby implements Standby {
   public List<String> undoStatements() throws SQLException {
     List<String> statements = new ArrayList<>();
     try (SqlConnection connection = source.connect()) {
-      for (Row trigger : applicationTriggers(connection)) {
+      for (Row trigger : applicationTriggers(connection, tables)) {
         String quoted = MySqlSource.quote(trigger.text(0));
         Row definition = connection.row("SHOW CREATE TRIGGER " + quoted);
         statements.add("DROP TRIGGER IF EXISTS " + quoted);
         statements.add("SET sql_mode = " + SqlText.literal(definition.text(1)));
+        statements.add("SET collation_connection = " + SqlText.literal(definition.text(4)));
         statements.add(definition.text(2));
       }
     }
@@ -95,6 +101,7 @@ final class MySqlStandby implements Standby {
   @Override
   public void fence() throws SQLException {
     try (SqlConnection connection = source.connect()) {
+      tryDefiners(connection);
       List<String> existing = triggers(connection).stream().map(row -> row.text(0)).toList();
       for (int i = 0; i < tables.size(); i++) {
         for (String event : EVENTS) {
@@ -127,7 +134,13 @@ final class MySqlStandby implements Standby {
     try (SqlConnection connection = source.connect()) {
       createPositionTable(connection);
       connection.execute("REPLACE INTO " + name + " VALUES (1, ?)", feedPosition);
-      for (Row trigger : applicationTriggers(connection)) {
+    }
+  }
+
+  @Override
+  public void suspendTriggers() throws SQLException {
+    try (SqlConnection connection = source.connect()) {
+      for (Row trigger : applicationTriggers(connection, tables)) {
         connection.execute("DROP TRIGGER " + MySqlSource.quote(trigger.text(0)));
       }
     }
@@ -180,6 +193,11 @@ final class MySqlStandby implements Standby {
     }
 
     @Override
+    protected String from(Table table) {
+      return MySqlSource.quote(table.source().name());
+    }
+
+    @Override
     protected String deleteSql(Table table) {
       List<String> conditions = new ArrayList<>();
       for (int position : table.identifying()) {
@@ -188,16 +206,19 @@ final class MySqlStandby implements Standby {
         conditions.add(table.hasKey() ? quoted + " = ?" : type(column).sameAsParameter(quoted));
       }
       return "DELETE FROM %s WHERE %s LIMIT 1"
-          .formatted(MySqlSource.quote(table.source().name()), String.join(" AND ", conditions));
+          .formatted(from(table), String.join(" AND ", conditions));
     }
 
     @Override
     protected String insertSql(Table table) {
+      // With a trigger on the table, MySQL refuses to omit a generated column that is NOT NULL.
       return "INSERT INTO %s (%s) VALUES (%s)"
           .formatted(
-              MySqlSource.quote(table.source().name()),
-              SqlText.join(table.columns(), column -> MySqlSource.quote(column.sourceName()), ", "),
-              SqlText.markers(table.columns().size()));
+              from(table),
+              SqlText.join(
+                  table.declared(), column -> MySqlSource.quote(column.sourceName()), ", "),
+              SqlText.join(
+                  table.declared(), column -> column.isGenerated() ? "DEFAULT" : "?", ", "));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.phenixdb.migration.source.mysql;
 
 import static java.util.Objects.requireNonNull;
 
-import com.github.shyiko.mysql.binlog.event.deserialization.json.JsonBinary;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.ValueKind;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -137,9 +137,10 @@ final class MySqlType {
           Column.Type.changed(
               arguments.contains("64") ? "numeric(20)" : "bigint", ValueKind.INTEGER);
       case YEAR -> Column.Type.changed("smallint", ValueKind.INTEGER);
-      case DATE, TIME -> Column.Type.same(name, ValueKind.EXACT);
-      case DATETIME -> Column.Type.same("timestamp", ValueKind.EXACT);
-      case TIMESTAMP -> Column.Type.changed("timestamptz", ValueKind.EXACT);
+      case DATE -> Column.Type.same(name, ValueKind.EXACT);
+      case TIME -> Column.Type.same(name + precision(), ValueKind.EXACT);
+      case DATETIME -> Column.Type.same("timestamp" + precision(), ValueKind.EXACT);
+      case TIMESTAMP -> Column.Type.changed("timestamptz" + precision(), ValueKind.EXACT);
       case TEXT ->
           new Column.Type(
               name.endsWith("char") ? "varchar" + size : "text",
@@ -155,6 +156,20 @@ final class MySqlType {
           new Column.Type(
               "bytea", ValueKind.EXACT, !name.endsWith("blob") && !name.endsWith("binary"));
     };
+  }
+
+  private String precision() {
+    return "(" + fractionDigits() + ")";
+  }
+
+  /** {@code DOUBLE(10, 2)} shows 1.14 for a value that may be a neighbour of that double. */
+  private boolean isRoundedDouble() {
+    return family == Family.DOUBLE && arguments.size() == 2;
+  }
+
+  /** The labels of an enum or a set. */
+  List<String> labels() {
+    return family == Family.ENUM || family == Family.SET ? List.copyOf(arguments) : List.of();
   }
 
   /** An identity column cannot be a decimal; a larger value than bigint holds is an error. */
@@ -174,7 +189,7 @@ final class MySqlType {
     return switch (family) {
       // Adding zero removes the padding of ZEROFILL, and prints a float with all its digits.
       case INTEGER, DECIMAL, BOOLEAN, BIT, YEAR -> "CONCAT(" + column + " + 0)";
-      case FLOAT, DOUBLE -> "CONCAT(" + column + " + 0e0)";
+      case FLOAT, DOUBLE -> "CONCAT(" + column + (isRoundedDouble() ? ")" : " + 0e0)");
       case DATE, TIME, DATETIME, TIMESTAMP, UUID, INET, JSON -> "CONCAT(" + column + ")";
       // The server would replace what it cannot transcode with question marks.
       case TEXT, ENUM, SET -> "CONVERT(" + column + " USING binary)";
@@ -183,9 +198,9 @@ final class MySqlType {
   }
 
   /** Converts the bytes of a result that the server has not transcoded. */
-  String fromQuery(byte[] bytes) {
+  String fromQuery(byte[] bytes, CharacterSets characterSets) {
     return switch (family) {
-      case TEXT, ENUM, SET -> CharacterSets.decode(bytes, characterSet);
+      case TEXT, ENUM, SET -> characterSets.decode(bytes, characterSet);
       case BYTES -> Row.hex(bytes);
       default -> fromText(new String(bytes, StandardCharsets.UTF_8));
     };
@@ -202,7 +217,7 @@ final class MySqlType {
   }
 
   /** Converts a value that {@link RowImages} has read. */
-  String fromLog(Serializable value) throws IOException {
+  String fromLog(Serializable value, CharacterSets characterSets) throws IOException {
     return switch (family) {
       case INTEGER -> {
         long number = ((Number) value).longValue();
@@ -211,19 +226,24 @@ final class MySqlType {
             : Long.toString(number);
       }
       case DECIMAL -> ((BigDecimal) value).toPlainString();
-      case FLOAT, DOUBLE, YEAR -> value.toString();
+      case FLOAT, DOUBLE, YEAR ->
+          isRoundedDouble()
+              ? new BigDecimal((Double) value)
+                  .setScale(Integer.parseInt(arguments.getLast()), RoundingMode.HALF_EVEN)
+                  .toPlainString()
+              : value.toString();
       case BOOLEAN, BIT -> {
         long[] words = ((BitSet) value).toLongArray();
         yield fromText(Long.toUnsignedString(words.length == 0 ? 0 : words[0]));
       }
       case DATE, TIME, DATETIME, TIMESTAMP -> fromText((String) value);
-      case TEXT -> CharacterSets.decode((byte[]) value, characterSet);
+      case TEXT -> characterSets.decode((byte[]) value, characterSet);
       case ENUM -> (Integer) value == 0 ? "" : arguments.get((Integer) value - 1);
       case SET ->
           BitSet.valueOf(new long[] {(Long) value}).stream()
               .mapToObj(arguments::get)
               .collect(Collectors.joining(","));
-      case JSON -> ((byte[]) value).length == 0 ? "null" : JsonBinary.parseAsString((byte[]) value);
+      case JSON -> LoggedJson.text((byte[]) value);
       // The log omits the trailing zero bytes of values with a fixed length.
       case UUID -> {
         ByteBuffer bytes = ByteBuffer.wrap(Arrays.copyOf((byte[]) value, 16));
@@ -254,12 +274,22 @@ final class MySqlType {
     return switch (family) {
       case INTEGER, DECIMAL, BIT, YEAR -> new BigDecimal(text);
       case FLOAT -> Double.valueOf(Float.parseFloat(text));
-      case DOUBLE -> Double.valueOf(text);
+      case DOUBLE -> isRoundedDouble() ? new BigDecimal(text) : Double.valueOf(text);
       case BOOLEAN -> text.equals("t") ? BigDecimal.ONE : BigDecimal.ZERO;
-      case TIMESTAMP -> text.replace(UTC, "");
+      case TIMESTAMP -> cutFraction(text.replace(UTC, ""));
+      case TIME, DATETIME -> cutFraction(text);
       case BYTES -> HexFormat.of().parseHex(text, 2, text.length());
-      case DATE, TIME, DATETIME, TEXT, ENUM, SET, JSON, UUID, INET -> text;
+      case DATE, TEXT, ENUM, SET, JSON, UUID, INET -> text;
     };
+  }
+
+  /**
+   * A target's column may be more precise. An insert and a later delete must get the same value.
+   */
+  private String cutFraction(String time) {
+    return time.indexOf('.') < 0
+        ? time
+        : Row.trimFraction(time.replaceFirst("(\\.\\d{" + fractionDigits() + "})\\d+", "$1"));
   }
 
   /** The condition that a column has exactly the value of a parameter. */

@@ -36,18 +36,19 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
   private static final Set<EventType> WITH_EXTRA_DATA =
       Set.of(EventType.EXT_WRITE_ROWS, EventType.EXT_UPDATE_ROWS, EventType.EXT_DELETE_ROWS);
 
-  private final String database;
-  private final Map<String, Table> tables;
+  private final FollowedTables tables;
+  private final CharacterSets characterSets;
   private final Map<Long, TableMapEventData> described;
   private final Map<Table, List<MySqlType>> types = new HashMap<>();
 
   /** A decoder that shares the empty map {@code described} with its superclass. */
-  RowImages(String database, Map<String, Table> tables, Map<Long, TableMapEventData> described) {
+  RowImages(
+      FollowedTables tables, CharacterSets characterSets, Map<Long, TableMapEventData> described) {
     super(described);
-    this.database = database;
+    this.characterSets = characterSets;
     this.tables = tables;
     this.described = described;
-    for (Table table : tables.values()) {
+    for (Table table : tables.all()) {
       types.put(
           table,
           table.declared().stream().map(column -> new MySqlType(column.sourceType())).toList());
@@ -56,7 +57,7 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
 
   /** Takes the event that says which table the following rows belong to. */
   void describe(TableMapEventData table) {
-    if (table.getDatabase().equals(database) && tables.containsKey(table.getTable())) {
+    if (tables.find(table.getDatabase(), table.getTable()) != null) {
       described.put(table.getTableId(), table);
     } else {
       described.remove(table.getTableId());
@@ -76,7 +77,7 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
 
   private List<Change> changes(EventType type, TableMapEventData map, ByteArrayInputStream in)
       throws IOException {
-    Table table = requireNonNull(tables.get(map.getTable()));
+    Table table = requireNonNull(tables.find(map.getDatabase(), map.getTable()));
     boolean cascades = (in.readInteger(2) & NO_FOREIGN_KEY_CHECKS) == 0;
     if (WITH_EXTRA_DATA.contains(type)) {
       in.skipNBytes(in.readInteger(2) - 2);
@@ -93,7 +94,7 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
     if (present.cardinality() < width) {
       throw new MigrationException(
           "a session has changed table %s without binlog_row_image = FULL. %s"
-              .formatted(table.source(), MigrationException.START_AGAIN));
+              .formatted(table.source(), MigrationException.recopy(table.source())));
     }
     List<Change> changes = new ArrayList<>();
     while (in.available() > 0) {
@@ -118,11 +119,12 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
     String reason = "";
     for (int i = 0, position = 0; i < declared.size(); i++) {
       Column column = table.declared().get(i);
-      if (column.isGenerated()) {
+      if (position == values.length || !column.equals(table.columns().get(position))) {
         continue;
       }
       try {
-        values[position] = cells[i] == null ? null : declared.get(i).fromLog(cells[i]);
+        values[position] =
+            cells[i] == null ? null : declared.get(i).fromLog(cells[i], characterSets);
       } catch (IllegalArgumentException e) {
         bad = column;
         reason = MigrationException.reason(e);
@@ -133,7 +135,7 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
       position++;
     }
     if (bad != null) {
-      throw MigrationException.ofValue(table, bad, new Row(values), reason);
+      throw MigrationException.ofValue(table, bad, new Row(values), reason).inLogOf(table);
     }
     return new Row(values);
   }
@@ -193,12 +195,12 @@ final class RowImages extends AbstractRowsEventDataDeserializer<EventData> {
         + clock((at.getHour() << 12) | (at.getMinute() << 6) | at.getSecond(), micros);
   }
 
-  private static String date(long year, long month, long day) {
+  static String date(long year, long month, long day) {
     return padded(year, 4) + "-" + padded(month, 2) + "-" + padded(day, 2);
   }
 
   /** Minutes and seconds have six bits each, below the hours. */
-  private static String clock(long packed, long micros) {
+  static String clock(long packed, long micros) {
     return padded(packed >> 12, 2)
         + ":"
         + padded((packed >> 6) & 63, 2)

@@ -1,7 +1,5 @@
 package io.phenixdb.migration.source.postgres;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.migration.model.Change;
 import io.phenixdb.migration.model.LogEvent;
 import io.phenixdb.migration.model.MigrationException;
@@ -21,9 +19,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.replication.LogSequenceNumber;
@@ -42,7 +43,8 @@ final class PgOutputReader implements ChangeLog.Reader {
   private final PGReplicationStream stream;
   private final Map<TableName, Table> tables = new HashMap<>();
   private final Map<Integer, Relation> relations = new HashMap<>();
-  private final Map<Integer, List<Long>> knownTypes = new HashMap<>();
+  private final Map<Integer, TableName> published;
+  private final StreamWatchdog watchdog;
   private final Queue<LogEvent> decoded = new ArrayDeque<>();
   private boolean inTransaction;
   private long reported;
@@ -55,10 +57,23 @@ final class PgOutputReader implements ChangeLog.Reader {
    */
   private record Relation(TableName name, Table table, int[] positions) {}
 
-  PgOutputReader(SqlConnection connection, PGReplicationStream stream, List<Table> migrated) {
+  /**
+   * What is read. The changes of other relations are dropped: they are about to be copied again.
+   *
+   * @param names the current names of the published relations, by their OIDs
+   */
+  record Publication(List<Table> tables, Map<Integer, TableName> names) {}
+
+  PgOutputReader(
+      SqlConnection connection,
+      PGReplicationStream stream,
+      Publication publication,
+      StreamWatchdog watchdog) {
+    this.published = publication.names();
+    this.watchdog = watchdog;
     this.connection = connection;
     this.stream = stream;
-    for (Table table : migrated) {
+    for (Table table : publication.tables()) {
       tables.put(table.source(), table);
       table.partitions().forEach(partition -> tables.put(partition.name(), table));
     }
@@ -71,6 +86,7 @@ final class PgOutputReader implements ChangeLog.Reader {
       if (message == null) {
         return idle();
       }
+      watchdog.heard();
       decode(message);
     }
     return decoded.remove();
@@ -84,12 +100,14 @@ final class PgOutputReader implements ChangeLog.Reader {
     long received = stream.getLastReceiveLSN().asLong();
     if (!inTransaction && received > reported) {
       reported = received;
+      watchdog.heard();
       return new LogEvent.Idle(received);
     }
     if (System.nanoTime() - statusSentNanos > STATUS_INTERVAL.toNanos()) {
       statusSentNanos = System.nanoTime();
       stream.forceUpdateStatus();
     }
+    watchdog.check();
     LockSupport.parkNanos(IDLE_WAIT.toNanos());
     return null;
   }
@@ -110,49 +128,53 @@ final class PgOutputReader implements ChangeLog.Reader {
       }
       case 'R' -> describe(message);
       case 'I', 'U', 'D' -> {
-        Relation relation = requireNonNull(relations.get(message.getInt()));
-        decoded.add(change(type, relation, message));
+        if (relations.get(message.getInt()) instanceof Relation relation) {
+          decoded.add(change(type, relation, message));
+        }
       }
       case 'T' -> truncate(message);
       case 'Y', 'O' -> {} // the name of a type, the origin of a transaction
       default ->
-          throw new MigrationException("the source sent an unknown replication message: " + type);
+          throw new MigrationException(
+              "the source sent an unknown replication message: "
+                  + type
+                  + ". "
+                  + MigrationException.START_AGAIN);
     }
   }
 
   private void describe(ByteBuffer message) {
     int id = message.getInt();
-    TableName name = new TableName(string(message), string(message));
+    string(message); // the schema and the name at the time of the change
+    string(message);
+    TableName name = published.get(id);
     Table table = tables.get(name);
-    if (table == null) {
-      throw MigrationException.altered(name, "it was renamed");
+    if (name == null || table == null) {
+      return;
     }
     char identity = (char) message.get();
     if (identity != 'f' && !(identity == 'd' && table.hasKey())) {
-      throw MigrationException.altered(name, "its replica identity has changed");
+      throw MigrationException.altered(table.source(), "its replica identity has changed");
     }
     List<String> names = new ArrayList<>();
-    List<Long> types = new ArrayList<>();
+
     for (int remaining = message.getShort(); remaining > 0; remaining--) {
       skip(message, Byte.BYTES); // flags
       names.add(string(message));
-      types.add(message.getLong()); // the type and its modifier
+      skip(message, Long.BYTES); // the type and its modifier
     }
     for (String column : names) {
       if (!table.columnNames().contains(column)
           && table.declared().stream().noneMatch(known -> known.sourceName().equals(column))) {
-        throw MigrationException.altered(name, "column " + column + " was added");
+        throw MigrationException.altered(table.source(), "column " + column + " was added");
       }
     }
     for (String column : table.columnNames()) {
       if (!names.contains(column)) {
-        throw MigrationException.altered(name, "column " + column + " was removed");
+        throw MigrationException.altered(table.source(), "column " + column + " was removed");
       }
     }
     relations.put(id, new Relation(name, table, table.positions(names)));
-    if (!types.equals(knownTypes.put(id, types))) {
-      decoded.add(new LogEvent.Described());
-    }
   }
 
   private static Change change(char type, Relation relation, ByteBuffer message) {
@@ -196,9 +218,32 @@ final class PgOutputReader implements ChangeLog.Reader {
   private void truncate(ByteBuffer message) {
     int count = message.getInt();
     skip(message, Byte.BYTES); // options
+    Map<Table, Set<TableName>> emptied = new LinkedHashMap<>();
     for (int i = 0; i < count; i++) {
-      Relation relation = requireNonNull(relations.get(message.getInt()));
-      decoded.add(new Change.Truncate(relation.table(), relation.name()));
+      if (relations.get(message.getInt()) instanceof Relation relation) {
+        emptied.computeIfAbsent(relation.table(), _ -> new HashSet<>()).add(relation.name());
+      }
+    }
+    emptied.forEach(this::truncate);
+  }
+
+  private void truncate(Table table, Set<TableName> leaves) {
+    if (leaves.containsAll(table.leaves())) {
+      decoded.add(new Change.Truncate(table, table.target()));
+      return;
+    }
+    for (Table.Partition partition : table.partitions()) {
+      if (!leaves.contains(partition.name())) {
+        continue;
+      }
+      if (!partition.sameRows()) {
+        throw MigrationException.altered(
+            table.source(),
+            "partition "
+                + partition.name()
+                + " was truncated, and its bounds depend on the source's collation");
+      }
+      decoded.add(new Change.Truncate(table, partition.name()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.migration.source.postgres;
 
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.Fact;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
@@ -35,11 +36,11 @@ final class PostgresCatalog {
         seqstart, CASE WHEN seqcycle THEN ' CYCLE' END)\
       """;
 
-  private final SqlConnection connection;
+  private final CatalogSession connection;
   private final Schema schema = new Schema();
 
-  PostgresCatalog(SqlConnection connection) {
-    this.connection = connection;
+  PostgresCatalog(SqlConnection connection) throws SQLException {
+    this.connection = new CatalogSession(connection);
   }
 
   static String notOfExtension(String oid) {
@@ -47,20 +48,15 @@ final class PostgresCatalog {
   }
 
   Schema read() throws SQLException {
-    // The catalog functions then print the objects of these schemas without a qualifier.
-    connection.execute(
-        RELATIONS
-            + """
-            SELECT set_config('search_path', concat_ws(', ', 'public',
-              string_agg(DISTINCT extnamespace::regnamespace::text, ', ')), true)
-            FROM pg_extension WHERE extnamespace NOT IN (SELECT relnamespace FROM rel)\
-            """);
     readTables();
+    readIdentities();
+    noteUnreadable();
     readSequences();
     new PostgresDefinitions(connection, schema).read();
     String collation =
         connection
-            .row("SELECT datcollate FROM pg_database WHERE datname = current_database()")
+            .rows("SELECT datcollate FROM pg_database WHERE datname = current_database()")
+            .getFirst()
             .text(0);
     if (!collation.equals("C") && !collation.equals("POSIX") && !collation.startsWith("C.")) {
       schema
@@ -76,7 +72,8 @@ final class PostgresCatalog {
         TableDefinitions.grouped(
             connection.rows(
                 """
-                SELECT conrelid, conname, attname
+                SELECT conrelid, conname, attname,
+                  CASE WHEN condeferred THEN ' DEFERRABLE INITIALLY DEFERRED' WHEN condeferrable THEN ' DEFERRABLE' END
                 FROM pg_constraint, unnest(conkey) WITH ORDINALITY AS k (number, place), pg_attribute
                 WHERE contype = 'p' AND attrelid = conrelid AND attnum = number ORDER BY place\
                 """));
@@ -100,16 +97,54 @@ final class PostgresCatalog {
           new Table.Shape(
               key.isEmpty() ? "" : key.getFirst().text(0),
               key.stream().map(part -> part.text(1)).toList(),
+              key.isEmpty() ? "" : key.getFirst().text(2),
               table.text(3),
               partitions.getOrDefault(table.text(0), List.of()).stream()
                   .map(row ->
-                      new Table.Partition(new TableName(row.text(0), row.text(1)), row.text(2)))
+                      new Table.Partition(
+                          new TableName(row.text(0), row.text(1)),
+                          row.text(2),
+                          row.flag(3),
+                          row.flag(4)))
                   .toList());
       List<Column> declared =
           columns.getOrDefault(table.text(0), List.of()).stream()
               .map(PostgresCatalog::column)
               .toList();
       schema.tables().add(new Table(name, name, declared, shape));
+      if (!shape.partitions().stream().allMatch(Table.Partition::sameRows)) {
+        schema
+            .warnings()
+            .add(
+                "table "
+                    + name
+                    + ": the bounds of its partitions depend on a collation, so rows may be in other partitions");
+      }
+    }
+  }
+
+  /** A statement can replace a table or rewrite its rows, and leave its definition as it was. */
+  private void readIdentities() throws SQLException {
+    String sql =
+        """
+        SELECT root.nspname, root.relname, t.shown, t.oid, t.relfilenode, string_agg(attnum::text, ' ' ORDER BY attnum),
+          string_agg(a.xmin::text, ' ' ORDER BY attnum), bool_or(atttypid IN ('money'::regtype, 'money[]'::regtype)),
+          current_setting('lc_monetary')
+        FROM rel t JOIN rel root ON root.oid = coalesce(pg_partition_root(t.oid), t.oid)
+        JOIN pg_attribute a ON attrelid = t.oid AND attnum > 0 AND NOT attisdropped
+        WHERE t.relkind IN ('r', 'p') GROUP BY 1, 2, 3, 4, 5
+        """;
+    List<Fact> facts = schema.facts();
+    for (Row row : connection.rows(RELATIONS + sql)) {
+      TableName table = new TableName(row.text(0), row.text(1));
+      facts.add(Fact.ofTable(Fact.Kind.IDENTITY, table, "relation " + row.text(2), row.text(3)));
+      facts.add(Fact.ofTable(Fact.Kind.IDENTITY, table, "a column of " + row.text(2), row.text(5)));
+      facts.add(Fact.ofTable(Fact.Kind.STORAGE, table, row.text(2), row.text(4)));
+      facts.add(Fact.ofTable(Fact.Kind.COLUMN_VERSION, table, row.text(2), row.text(6)));
+      if (row.flag(7)) {
+        facts.add(
+            Fact.ofTable(Fact.Kind.DEFINITION, table, "the setting lc_monetary", row.text(8)));
+      }
     }
   }
 
@@ -118,7 +153,8 @@ final class PostgresCatalog {
         + """
         SELECT attrelid, attname, format_type(atttypid, atttypmod), attndims,
           (SELECT ' COLLATE ' || attcollation::regcollation FROM pg_type
-            WHERE oid = atttypid AND typcollation <> attcollation),
+            WHERE oid = atttypid AND (typcollation <> attcollation
+            OR typnamespace <> 'pg_catalog'::regnamespace AND attcollation NOT IN (0, '"default"'::regcollation))),
           attnotnull,
           (SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef
             WHERE attgenerated <> '' AND adrelid = attrelid AND adnum = attnum),
@@ -137,7 +173,11 @@ final class PostgresCatalog {
         + """
         SELECT root.oid, part.nspname, part.relname,
           format('CREATE TABLE %s PARTITION OF %s %s %s', part.quoted, parentrelid,
-            pg_get_expr(part.relpartbound, part.oid), 'PARTITION BY ' || pg_get_partkeydef(part.oid))
+            pg_get_expr(part.relpartbound, part.oid), 'PARTITION BY ' || pg_get_partkeydef(part.oid)), part.relkind <> 'p',
+          NOT EXISTS (SELECT FROM pg_partition_ancestors(parentrelid) a JOIN pg_partitioned_table ON partrelid = a.relid
+            JOIN pg_collation c ON c.oid = ANY (partcollation) JOIN pg_database d ON datname = current_database()
+            WHERE partstrat = 'r' AND collname NOT IN ('C', 'POSIX', 'ucs_basic') AND NOT (collname = 'default'
+              AND datcollate ~ '^(C|POSIX|C[.].*)$' AND to_jsonb(d) ->> 'datlocprovider' IS DISTINCT FROM 'i'))
         FROM rel root, pg_partition_tree(root.oid) JOIN rel part ON part.oid = relid
         WHERE root.relkind = 'p' AND NOT root.relispartition AND level > 0
         ORDER BY level, part.relname\
@@ -195,6 +235,21 @@ final class PostgresCatalog {
                 .formatted(name.sql(), owner.sql(), SqlText.identifier(row.text(6)));
         schema.definitions().add(Definition.ofTable("serial column", owner, row.text(6), owned));
       }
+    }
+  }
+
+  private void noteUnreadable() throws SQLException {
+    String sql =
+        """
+        SELECT shown FROM rel WHERE relkind IN ('r', 'p', 'S') AND NOT relispartition AND (row_security_active(oid)
+          OR NOT has_schema_privilege(relnamespace, 'USAGE') OR NOT has_table_privilege(oid, 'SELECT')) ORDER BY 1
+        """;
+    for (Row row : connection.rows(RELATIONS + sql)) {
+      schema
+          .warnings()
+          .add(
+              row.text(0)
+                  + " cannot be copied: the user lacks the privilege SELECT, or row security hides rows");
     }
   }
 }

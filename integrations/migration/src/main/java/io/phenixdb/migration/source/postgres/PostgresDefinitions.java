@@ -3,7 +3,6 @@ package io.phenixdb.migration.source.postgres;
 import io.phenixdb.migration.model.Definition;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Schema;
-import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
@@ -25,7 +24,7 @@ final class PostgresDefinitions {
   private static final String OBJECTS =
       PostgresCatalog.RELATIONS
           + """
-          , typ AS (SELECT t.*, format('%%I.%%I', nspname, typname) AS quoted, %1$s || typname AS shown
+          , typ AS (SELECT t.*, nspname, format('%%I.%%I', nspname, typname) AS quoted, %1$s || typname AS shown
             FROM pg_type t JOIN pg_namespace n ON n.oid = typnamespace WHERE %2$s AND %3$s),
           pro AS (SELECT p.*, format('%%I.%%I', nspname, proname) AS quoted, %1$s || proname AS shown
             FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace WHERE %2$s AND %4$s)
@@ -59,15 +58,9 @@ final class PostgresDefinitions {
           FROM typ WHERE typtype = 'e'\
           """,
           """
-          SELECT 'domain', shown, format('CREATE DOMAIN %s AS %s%s%s', quoted,
-            format_type(typbasetype, typtypmod), ' DEFAULT ' || pg_get_expr(typdefaultbin, 0),
+          SELECT 'domain', shown, format('CREATE DOMAIN %s AS %s%s%s', quoted, format_type(typbasetype, typtypmod), ' DEFAULT ' || pg_get_expr(typdefaultbin, 0),
             CASE WHEN typnotnull THEN ' NOT NULL' END)
           FROM typ WHERE typtype = 'd'\
-          """,
-          """
-          SELECT 'check', shown || '.' || conname,
-            format('ALTER DOMAIN %s ADD CONSTRAINT %I %s', quoted, conname, pg_get_constraintdef(c.oid))
-          FROM typ JOIN pg_constraint c ON contypid = typ.oid WHERE contype = 'c'\
           """,
           """
           SELECT 'type', shown, format('CREATE TYPE %s AS (%s)', quoted,
@@ -96,6 +89,10 @@ final class PostgresDefinitions {
   /** Each query returns the kind, the relation's schema and name, the name and the statement. */
   private static final List<String> OF_RELATIONS =
       List.of(
+          """
+          SELECT 'check', nspname, typname, conname, format('ALTER DOMAIN %s ADD CONSTRAINT %I %s', quoted, conname, pg_get_constraintdef(c.oid))
+          FROM typ JOIN pg_constraint c ON contypid = typ.oid WHERE contype = 'c'
+          """,
           """
           SELECT 'default', nspname, relname, attname, format('ALTER TABLE ONLY %s ALTER COLUMN %I SET DEFAULT %s',
             quoted, attname, pg_get_expr(adbin, adrelid))
@@ -149,6 +146,12 @@ final class PostgresDefinitions {
         FROM rel JOIN pg_trigger ON tgrelid = rel.oid WHERE NOT tgisinternal AND tgenabled IN ('D', 'R')
       UNION ALL SELECT 'foreign table', shown, 'its rows are in another database' FROM rel WHERE relkind = 'f'
       UNION ALL SELECT 'type', shown, 'PhenixDB has no user-defined range types' FROM typ WHERE typtype = 'r'
+      UNION ALL SELECT 'collation', shown, 'the columns of this domain get it, but not its checks and casts'
+        FROM typ JOIN pg_type base ON base.oid = typ.typbasetype WHERE typ.typcollation <> base.typcollation
+      UNION ALL SELECT 'collation', shown || '.' || attname, 'the fields of a composite type compare by code point'
+        FROM rel JOIN pg_attribute ON attrelid = rel.oid JOIN pg_type t ON t.oid = atttypid WHERE relkind = 'c' AND attcollation <> typcollation
+      UNION ALL SELECT 'table', concat(nullif(nspname, 'public') || '.', relname), 'it belongs to an extension'
+        FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_depend ON objid = c.oid AND deptype = 'e' WHERE relkind IN ('r', 'p')
       UNION ALL SELECT 'event trigger', evtname, 'PhenixDB has no event triggers' FROM pg_event_trigger
       UNION ALL SELECT 'large objects', '(' || count(*) || ')', 'only their OIDs are copied'
         FROM pg_largeobject_metadata HAVING count(*) > 0
@@ -156,10 +159,10 @@ final class PostgresDefinitions {
         FROM rel WHERE relacl IS NOT NULL HAVING count(*) > 0\
       """;
 
-  private final SqlConnection connection;
+  private final CatalogSession connection;
   private final Schema schema;
 
-  PostgresDefinitions(SqlConnection connection, Schema schema) {
+  PostgresDefinitions(CatalogSession connection, Schema schema) {
     this.connection = connection;
     this.schema = schema;
   }

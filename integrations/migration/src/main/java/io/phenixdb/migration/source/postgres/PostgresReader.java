@@ -8,6 +8,7 @@ import io.phenixdb.migration.model.RowSink;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.source.Audit;
 import io.phenixdb.migration.source.JdbcReader;
 import io.phenixdb.migration.source.Snapshot;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ final class PostgresReader implements Snapshot.Reader {
     String sql =
         """
         SELECT coalesce(sum(CASE WHEN reltuples > 0 THEN reltuples
-          ELSE pg_relation_size(oid) / 100 END), 0)::bigint
+          ELSE pg_catalog.pg_relation_size(oid) / 100 END), 0)::bigint
         FROM pg_class WHERE relkind = 'r' AND oid = ANY (?::text[]::regclass[])\
         """;
     Object relations = PostgresSource.relations(List.of(table)).toArray(String[]::new);
@@ -58,7 +59,7 @@ final class PostgresReader implements Snapshot.Reader {
   public void read(Table table, KeyRange range, RowSink sink) throws SQLException {
     String rows = from(table) + range.where(table, SqlText::identifier);
     try {
-      copy(SqlText.identifiers(table.columnNames()), rows, sink);
+      copy(connection, SqlText.identifiers(table.columnNames()), rows, sink);
     } catch (SQLException e) {
       if (INVALID_ENCODING.equals(e.getSQLState())) {
         connection.execute("ROLLBACK");
@@ -68,7 +69,13 @@ final class PostgresReader implements Snapshot.Reader {
     }
   }
 
-  private void copy(String columns, String rows, RowSink sink) throws SQLException {
+  @Override
+  public Audit audit() {
+    return new PostgresAudit(connection);
+  }
+
+  static void copy(SqlConnection connection, String columns, String rows, RowSink sink)
+      throws SQLException {
     CopyOut copy =
         connection
             .jdbc()
@@ -86,9 +93,12 @@ final class PostgresReader implements Snapshot.Reader {
         SqlText.join(
             table.columnNames(),
             name ->
-                "encode(convert_to(" + SqlText.identifier(name) + "::text, 'SQL_ASCII'), 'hex')",
+                "encode(pg_catalog.convert_to("
+                    + SqlText.identifier(name)
+                    + "::text, 'SQL_ASCII'), 'hex')",
             ", ");
     copy(
+        connection,
         columns,
         rows,
         line -> requireUtf8(table, Row.ofCopyLine(new String(line, StandardCharsets.UTF_8))));

@@ -39,10 +39,27 @@ public final class PostgresSource implements Source {
   private static final String SETTINGS =
       """
       SET timezone = 'UTC'; SET intervalstyle = 'postgres'; SET extra_float_digits = 3;
-      SET bytea_output = 'hex'; SET lc_monetary = 'C'; SET standard_conforming_strings = on;
+      SET bytea_output = 'hex'; SET search_path = pg_catalog; SET standard_conforming_strings = on;
       SET row_security = off; SET statement_timeout = 0; SET lock_timeout = 0;
-      SET idle_in_transaction_session_timeout = 0\
+      SET idle_in_transaction_session_timeout = 0; SET datestyle = 'ISO, YMD'; SET array_nulls = on;
+      SET xmloption = content; SET quote_all_identifiers = off; SET default_transaction_read_only = off;
+      SET default_transaction_isolation = 'read committed';
+      SELECT set_config(name, '0', false) FROM unnest('{transaction_timeout,idle_session_timeout}'::text[]) name
+        WHERE current_setting(name, true) IS NOT NULL;
+      SELECT set_config('lc_monetary', split_part(setting, '=', 2), false)
+        FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) setting
+        WHERE setrole = 0 AND datname = current_database() AND setting LIKE 'lc_monetary=%'\
       """;
+
+  /** For sessions that print rows. Values such as a {@code regclass} depend on the path. */
+  private static final String ROW_PATH = "SET search_path = pg_catalog, public";
+
+  /** Shorter than the default {@code deadlock_timeout}, so that the application wins a deadlock. */
+  private static final String YIELD = "SET lock_timeout = '500ms'";
+
+  private static final String LOCK_NOT_AVAILABLE = "55P03";
+  private static final String UNDEFINED_OBJECT = "42704";
+  private static final String INSUFFICIENT_PRIVILEGE = "42501";
 
   private final ServerAddress address;
   private final Duration timeout;
@@ -51,6 +68,10 @@ public final class PostgresSource implements Source {
   public PostgresSource(ServerAddress address, Duration timeout) {
     this.address = address;
     this.timeout = timeout;
+  }
+
+  Duration timeout() {
+    return timeout;
   }
 
   SqlConnection connect() throws SQLException {
@@ -64,15 +85,34 @@ public final class PostgresSource implements Source {
     return connection;
   }
 
+  /** Runs undo statements, except for those whose trigger or index was dropped meanwhile. */
+  void undo(List<String> statements) throws SQLException {
+    try (SqlConnection connection = connectForLocks()) {
+      connection.execute(ROW_PATH);
+      for (String sql : statements) {
+        try {
+          connection.execute(sql);
+        } catch (SQLException e) {
+          if (!UNDEFINED_OBJECT.equals(e.getSQLState())) {
+            throw e;
+          }
+        }
+      }
+    }
+  }
+
   SqlConnection connectForReplication() throws SQLException {
-    return connect(
-        Map.of(
-            "replication",
-            "database",
-            "preferQueryMode",
-            "simple",
-            "assumeMinServerVersion",
-            "12"));
+    return new SqlConnection(
+        connect(
+                Map.of(
+                    "replication",
+                    "database",
+                    "preferQueryMode",
+                    "simple",
+                    "assumeMinServerVersion",
+                    "12"))
+            .jdbc(),
+        ROW_PATH);
   }
 
   private SqlConnection connect(Map<String, String> more) throws SQLException {
@@ -85,6 +125,8 @@ public final class PostgresSource implements Source {
                 "tcpKeepAlive", "true",
                 "binaryTransfer", "false"));
     properties.putAll(more);
+    properties.put("reWriteBatchedInserts", "false"); // It hides the update counts.
+
     String url =
         "jdbc:postgresql://%s/%s"
             .formatted(
@@ -104,14 +146,43 @@ public final class PostgresSource implements Source {
 
   @Override
   public Schema schema() throws SQLException {
-    try (SqlConnection connection = connect()) {
-      connection.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
-      return new PostgresCatalog(connection).read();
+    return retryOnLocks(() -> {
+      try (SqlConnection connection = connect()) {
+        connection.execute(YIELD);
+        connection.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
+        return new PostgresCatalog(connection).read();
+      }
+    });
+  }
+
+  private interface Attempt<T> {
+    T run() throws SQLException;
+  }
+
+  private <T> T retryOnLocks(Attempt<T> attempt) throws SQLException {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        return attempt.run();
+      } catch (SQLException e) {
+        if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+          throw e;
+        }
+        if (System.nanoTime() - start > timeout.toNanos()) {
+          throw new SQLException(
+              "a table of the source has been locked for longer than --timeout", "08006", e);
+        }
+      }
     }
   }
 
   @Override
   public Snapshot snapshot(List<Table> tables, int readers, boolean positioned)
+      throws SQLException {
+    return retryOnLocks(() -> openSnapshot(tables, readers, positioned));
+  }
+
+  private Snapshot openSnapshot(List<Table> tables, int readers, boolean positioned)
       throws SQLException {
     try (SqlConnection exporter = positioned ? connectForReplication() : connect()) {
       if (!positioned) {
@@ -151,13 +222,26 @@ public final class PostgresSource implements Source {
         if (!tables.isEmpty()) {
           // TRUNCATE and ALTER TABLE would empty a table even for this snapshot.
           String names = SqlText.join(tables, table -> table.only() + table.source().sql(), ", ");
-          connection.execute("LOCK TABLE " + names + " IN ACCESS SHARE MODE");
+          connection.execute(
+              YIELD + "; LOCK TABLE " + names + " IN ACCESS SHARE MODE; SET lock_timeout = 0");
+          requireSameFiles(connection, tables);
         }
+        connection.execute(ROW_PATH);
       }
       return readers;
     } catch (SQLException | RuntimeException e) {
       readers.forEach(Snapshot.Reader::close);
       throw e;
+    }
+  }
+
+  /** Fails if such a statement came between the snapshot and the lock. */
+  private static void requireSameFiles(SqlConnection connection, List<Table> tables)
+      throws SQLException {
+    String sql =
+        "SELECT FROM pg_class WHERE oid = ANY (?::text[]::regclass[]) AND relfilenode <> pg_relation_filenode(oid)";
+    if (!connection.rows(sql, names(tables)).isEmpty()) {
+      throw new SQLException("a table was rewritten while the snapshot opened", LOCK_NOT_AVAILABLE);
     }
   }
 
@@ -180,6 +264,10 @@ public final class PostgresSource implements Source {
           connection.texts(
               """
               SELECT 'wal_level is not logical' WHERE current_setting('wal_level') <> 'logical'
+              UNION ALL SELECT 'max_replication_slots leaves fewer than two free slots'
+                WHERE current_setting('max_replication_slots')::int - (SELECT count(*) FROM pg_replication_slots) < 2
+              UNION ALL SELECT 'max_wal_senders leaves fewer than two free senders'
+                WHERE current_setting('max_wal_senders')::int - (SELECT count(*) FROM pg_stat_replication) < 2
               UNION ALL SELECT 'the server is a standby' WHERE pg_is_in_recovery()
               UNION ALL SELECT 'the user lacks the attribute REPLICATION' FROM pg_roles r
                 WHERE rolname = current_user AND NOT rolsuper AND NOT rolreplication
@@ -192,13 +280,58 @@ public final class PostgresSource implements Source {
                 FROM pg_class WHERE oid = ANY (?::text[]::regclass[])
                 AND (relpersistence = 'u' OR NOT pg_has_role(relowner, 'USAGE'))\
               """,
-              (Object) relations(tables).toArray(String[]::new));
+              names(tables));
       return obstacles.isEmpty()
           ? ReplicaIdentity.of(tables, connection).stream()
               .flatMap(identity -> identity.obstacle().stream())
               .findFirst()
           : Optional.of(obstacles.getFirst());
     }
+  }
+
+  @Override
+  public Optional<String> cutoverObstacle(List<Table> tables) throws SQLException {
+    try (SqlConnection connection = connect()) {
+      connection.execute("SET session_replication_role = replica");
+      return connection
+          .texts(
+              PostgresCatalog.RELATIONS
+                  + """
+                  SELECT 'the user lacks the privilege ' || needed || ' on ' || shown FROM rel, unnest('{INSERT,DELETE,TRIGGER}'::text[]) needed
+                  WHERE oid = ANY (?::text[]::regclass[]) AND NOT has_table_privilege(oid, needed)
+                  """,
+              names(tables))
+          .stream()
+          .findFirst();
+    } catch (SQLException e) {
+      if (!INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+        throw e;
+      }
+      return Optional.of("the user may not set session_replication_role");
+    }
+  }
+
+  @Override
+  public List<String> effects(List<Table> tables) throws SQLException {
+    List<String> effects = new ArrayList<>();
+    effects.add(
+        "copy creates a replication slot, which keeps the write-ahead log until follow has read it");
+    effects.add(
+        "copy creates a publication: a table whose primary key is then dropped refuses UPDATE and DELETE until the step recopy");
+    try (SqlConnection connection = connect()) {
+      ReplicaIdentity.of(tables, connection).stream()
+          .filter(ReplicaIdentity::mustChange)
+          .forEach(identity -> effects.add("copy runs " + identity.changeStatement()));
+      effects.add("cutover creates a schema, and on each table a trigger that refuses writes");
+      PostgresStandby.suspensions(tables, connection)
+          .forEach(row -> effects.add("cutover runs " + row.text(0)));
+    }
+    return effects;
+  }
+
+  /** The {@link #relations} as the parameter of a query. */
+  static Object names(List<Table> tables) {
+    return relations(tables).toArray(String[]::new);
   }
 
   /** The quoted names of the tables and of their partitions. */

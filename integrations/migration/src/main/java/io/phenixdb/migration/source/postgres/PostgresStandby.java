@@ -1,6 +1,7 @@
 package io.phenixdb.migration.source.postgres;
 
 import io.phenixdb.migration.model.Column;
+import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
@@ -30,14 +31,36 @@ final class PostgresStandby implements Standby {
     this.tables = tables;
   }
 
-  @Override
-  public void checkPrivileges() throws SQLException {
-    writer().close();
+  /**
+   * For each trigger and rule that fires even in a replica session: the statement that stops that,
+   * and the one that undoes it.
+   */
+  static List<Row> suspensions(List<Table> tables, SqlConnection connection) throws SQLException {
+    return connection.rows(
+        """
+        SELECT format('ALTER TABLE ONLY %s %s %s %I', relation::regclass, CASE mode WHEN 'A' THEN 'ENABLE' ELSE 'DISABLE' END, kind, name),
+          format('ALTER TABLE IF EXISTS ONLY %s ENABLE %s %s %I', relation::regclass, CASE mode WHEN 'A' THEN 'ALWAYS' ELSE 'REPLICA' END, kind, name)
+        FROM (SELECT tgrelid, 'TRIGGER', tgname, tgenabled FROM pg_trigger
+          UNION ALL SELECT ev_class, 'RULE', rulename, ev_enabled FROM pg_rewrite) firing (relation, kind, name, mode)
+        WHERE mode IN ('A', 'R') AND name !~ '^phenix_migration_' AND relation = ANY (?::text[]::regclass[]) ORDER BY 1
+        """,
+        PostgresSource.names(tables));
   }
 
   @Override
-  public List<String> undoStatements() {
-    return List.of();
+  public List<String> undoStatements() throws SQLException {
+    try (SqlConnection connection = source.connect()) {
+      return suspensions(tables, connection).stream().map(row -> row.text(1)).toList();
+    }
+  }
+
+  @Override
+  public void suspendTriggers() throws SQLException {
+    try (SqlConnection connection = source.connectForLocks()) {
+      for (Row suspension : suspensions(tables, connection)) {
+        connection.execute(suspension.text(0));
+      }
+    }
   }
 
   @Override
@@ -93,11 +116,22 @@ final class PostgresStandby implements Standby {
 
   @Override
   public Writer writer() throws SQLException {
+    String path;
+    try (SqlConnection connection = source.connect()) {
+      // Checks and index expressions may call functions that rely on the application's path.
+      path =
+          CatalogSession.printingPath(connection)
+              + connection
+                  .row(
+                      "SELECT ', ' || nullif(reset_val, '') FROM pg_settings WHERE name = 'search_path'")
+                  .text(0);
+    }
     return new PostgresWriter(
         new SqlConnection(
             source.connect().jdbc(),
             "SET session_replication_role = replica",
             "SET synchronous_commit = on",
+            "SELECT set_config('search_path', " + SqlText.literal(path) + ", false)",
             "SET phenix.migration = " + name),
         name + ".position");
   }
@@ -115,7 +149,9 @@ final class PostgresStandby implements Standby {
   }
 
   @Override
-  public void restore(List<String> undoStatements) {}
+  public void restore(List<String> undoStatements) throws SQLException {
+    source.undo(undoStatements);
+  }
 
   @Override
   public void open() throws SQLException {
@@ -140,8 +176,13 @@ final class PostgresStandby implements Standby {
     }
 
     @Override
+    protected String from(Table table) {
+      return table.only() + table.source().sql();
+    }
+
+    @Override
     protected String deleteSql(Table table) {
-      String from = table.only() + table.source().sql();
+      String from = from(table);
       List<Column> columns =
           Arrays.stream(table.identifying()).mapToObj(table.columns()::get).toList();
       if (table.hasKey()) {
@@ -154,7 +195,7 @@ final class PostgresStandby implements Standby {
           SqlText.join(
               columns,
               c ->
-                  "%s::text IS NOT DISTINCT FROM CAST(? AS %s)::text"
+                  "%s::text COLLATE \"C\" IS NOT DISTINCT FROM CAST(? AS %s)::text"
                       .formatted(SqlText.identifier(c.name()), c.sourceType()),
               " AND ");
       return "DELETE FROM %1$s WHERE (tableoid, ctid) = (SELECT tableoid, ctid FROM %1$s WHERE %2$s LIMIT 1)"

@@ -1,10 +1,8 @@
 package io.phenixdb.migration.source.postgres;
 
-import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +37,7 @@ record ReplicaIdentity(
         coalesce((SELECT format('USING INDEX %I', i.relname) FROM pg_index JOIN pg_class i ON i.oid = indexrelid
             WHERE indrelid = c.oid AND indisreplident),
           CASE relreplident WHEN 'd' THEN 'DEFAULT' WHEN 'f' THEN 'FULL' ELSE 'NOTHING' END),
-        ? AND EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate),
+        c.oid = ANY (?::text[]::regclass[]) AND EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate),
         'v' = ANY (kinds), others.published, others.partly
       FROM pg_class c,
         LATERAL (SELECT ARRAY(SELECT attgenerated::text FROM pg_attribute
@@ -48,7 +46,7 @@ record ReplicaIdentity(
         LATERAL (SELECT count(*) > 0 AS published, bool_or(to_jsonb(r) ->> 'prattrs' IS NOT NULL
             OR to_jsonb(p) ->> 'pubgencols' = 'n' AND 's' = ANY (kinds)) IS TRUE AS partly
           FROM pg_publication p LEFT JOIN pg_publication_rel r ON prpubid = p.oid AND prrelid = ANY (ancestors)
-          WHERE (pubupdate OR pubdelete) AND EXISTS (
+          WHERE (pubupdate OR pubdelete) AND p.pubname !~ '^phenix_migration_' AND EXISTS (
             SELECT FROM pg_publication_tables t, pg_class a JOIN pg_namespace n ON n.oid = a.relnamespace
             WHERE a.oid = ANY (ancestors) AND (t.pubname, schemaname, tablename) = (p.pubname, nspname, a.relname))) others
       WHERE relkind = 'r' AND c.oid = ANY (?::text[]::regclass[])\
@@ -57,16 +55,13 @@ record ReplicaIdentity(
   /** The identities of the relations that hold the rows of some tables. */
   static List<ReplicaIdentity> of(List<Table> tables, SqlConnection connection)
       throws SQLException {
-    List<ReplicaIdentity> identities = new ArrayList<>();
-    for (Table table : tables) {
-      Object names = PostgresSource.relations(List.of(table)).toArray(String[]::new);
-      for (Row row : connection.rows(QUERY, table.hasKey(), names)) {
-        identities.add(
+    Object keyed = PostgresSource.names(tables.stream().filter(Table::hasKey).toList());
+    connection.execute("SET jit = off");
+    return connection.rows(QUERY, keyed, PostgresSource.names(tables)).stream()
+        .map(row ->
             new ReplicaIdentity(
-                row.text(0), row.text(1), row.flag(2), row.flag(3), row.flag(4), row.flag(5)));
-      }
-    }
-    return identities;
+                row.text(0), row.text(1), row.flag(2), row.flag(3), row.flag(4), row.flag(5)))
+        .toList();
   }
 
   private String needed() {

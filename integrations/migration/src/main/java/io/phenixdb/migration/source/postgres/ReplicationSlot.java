@@ -4,11 +4,15 @@ import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
+import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.ChangeLog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
 
@@ -17,6 +21,7 @@ import org.postgresql.replication.LogSequenceNumber;
  * the migration. A position is a log sequence number.
  */
 final class ReplicationSlot implements ChangeLog {
+  private static final String IN_USE = "55006";
   private static final int RELEASE_POLLS = 200;
   private static final Duration RELEASE_POLL = Duration.ofMillis(50);
 
@@ -40,8 +45,8 @@ final class ReplicationSlot implements ChangeLog {
     }
   }
 
-  private void publish(SqlConnection connection) throws SQLException {
-    connection.execute("DROP PUBLICATION IF EXISTS " + name);
+  /** Sets the replica identities, and returns the relations as a publication lists them. */
+  private String identify(SqlConnection connection) throws SQLException {
     List<ReplicaIdentity> identities = ReplicaIdentity.of(tables, connection);
     // This comes first: PostgreSQL refuses updates of a published table without an identity.
     for (ReplicaIdentity identity : identities) {
@@ -52,12 +57,51 @@ final class ReplicationSlot implements ChangeLog {
         connection.execute(identity.changeStatement());
       }
     }
-    String published = SqlText.join(identities, identity -> "ONLY " + identity.relation(), ", ");
+    return SqlText.join(identities, identity -> "ONLY " + identity.relation(), ", ");
+  }
+
+  @Override
+  public void cover() throws SQLException {
+    try (SqlConnection connection = source.connectForLocks()) {
+      connection.execute("ALTER PUBLICATION " + name + " SET TABLE " + identify(connection));
+    }
+  }
+
+  @Override
+  public List<Table> uncovered() throws SQLException {
+    return uncovered(published());
+  }
+
+  private List<Table> uncovered(Map<Integer, TableName> published) {
+    Set<TableName> names = Set.copyOf(published.values());
+    return tables.stream().filter(table -> !names.containsAll(table.leaves())).toList();
+  }
+
+  /** The relations of which the publication has all changes, by their OIDs. */
+  private Map<Integer, TableName> published() throws SQLException {
+    String sql =
+        """
+        SELECT c.oid, nspname, relname FROM pg_publication p JOIN pg_publication_rel r ON prpubid = p.oid
+        JOIN pg_class c ON c.oid = prrelid JOIN pg_namespace n ON n.oid = relnamespace
+        WHERE pubname = ? AND pubinsert AND pubupdate AND pubdelete AND pubtruncate
+          AND to_jsonb(r) ->> 'prqual' IS NULL AND to_jsonb(r) ->> 'prattrs' IS NULL
+        """;
+    try (SqlConnection connection = source.connect()) {
+      return connection.rows(sql, name).stream()
+          .collect(
+              Collectors.toMap(
+                  row -> (int) row.number(0), row -> new TableName(row.text(1), row.text(2))));
+    }
+  }
+
+  private void publish(SqlConnection connection) throws SQLException {
+    connection.execute("DROP PUBLICATION IF EXISTS " + name);
+    String published = identify(connection);
     boolean generated = connection.jdbc().getMetaData().getDatabaseMajorVersion() >= 18;
     connection.execute(
         "CREATE PUBLICATION "
             + name
-            + (identities.isEmpty() ? "" : " FOR TABLE " + published)
+            + (published.isEmpty() ? "" : " FOR TABLE " + published)
             + (generated ? " WITH (publish_generated_columns = stored)" : ""));
   }
 
@@ -94,6 +138,8 @@ final class ReplicationSlot implements ChangeLog {
                 .formatted(name, MigrationException.START_AGAIN));
       }
     }
+    Map<Integer, TableName> published = published();
+    ChangeLog.requireCovered(uncovered(published));
     SqlConnection connection = source.connectForReplication();
     try {
       return new PgOutputReader(
@@ -110,10 +156,12 @@ final class ReplicationSlot implements ChangeLog {
               .withSlotOption("publication_names", name)
               .withAutomaticFlush(false)
               .start(),
-          tables);
+          new PgOutputReader.Publication(tables, published),
+          new StreamWatchdog(source.timeout(), this::end, System::nanoTime));
     } catch (SQLException e) {
       connection.close();
-      throw e;
+      // The process of an earlier reader may still hold the slot.
+      throw IN_USE.equals(e.getSQLState()) ? new SQLException(e.getMessage(), "08004", e) : e;
     }
   }
 
@@ -141,9 +189,7 @@ final class ReplicationSlot implements ChangeLog {
     stop();
     try (SqlConnection connection = source.connectForLocks()) {
       connection.execute("DROP PUBLICATION IF EXISTS " + name);
-      for (String sql : undoStatements) {
-        connection.execute(sql);
-      }
     }
+    source.undo(undoStatements);
   }
 }
