@@ -48,6 +48,9 @@ class MigrationCampaignTest {
           failed.add(seed);
           System.out.printf("%s, seed %d fails: %s%n%s%n", kind, seed, e, run.log());
         }
+        if ((seed - first) % 10 == 9) {
+          System.out.printf("%s: %d runs, %d failed%n", kind, seed - first + 1, failed.size());
+        }
         try (Stream<Path> files = Files.walk(target)) {
           for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
             Files.delete(file);

@@ -7,6 +7,7 @@ import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import java.math.BigInteger;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class MigrationState {
   static final String SCHEMA = "phenix_migration";
   static final TableName TABLE = new TableName(SCHEMA, "state");
+
+  private static final int NOTES_PER_BATCH = 50;
 
   private final SqlConnection session;
 
@@ -147,9 +151,19 @@ public final class MigrationState {
   }
 
   public void add(Note kind, Collection<String> texts) throws SQLException {
-    for (String text : texts) {
-      session.execute(
-          "INSERT INTO phenix_migration.note (kind, content) VALUES (?, ?)", kind.name(), text);
+    try (PreparedStatement insert =
+        session
+            .jdbc()
+            .prepareStatement("INSERT INTO phenix_migration.note (kind, content) VALUES (?, ?)")) {
+      for (List<String> some :
+          texts.stream().gather(Gatherers.windowFixed(NOTES_PER_BATCH)).toList()) {
+        for (String text : some) {
+          insert.setString(1, kind.name());
+          insert.setString(2, text);
+          insert.addBatch();
+        }
+        insert.executeBatch();
+      }
     }
   }
 

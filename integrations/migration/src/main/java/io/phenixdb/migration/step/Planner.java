@@ -11,6 +11,7 @@ import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,6 +36,11 @@ final class Planner {
   private final List<Definition> leftOut = new ArrayList<>();
   private final Map<String, Boolean> acceptedTypes = new HashMap<>();
   private final Set<TableName> omittedTables = new HashSet<>();
+
+  /**
+   * Tables that the target has accepted before. They are created only if something may need them.
+   */
+  private final Queue<Table> postponed = new ArrayDeque<>();
 
   /** How much of a plan a step needs. */
   enum Scope {
@@ -81,23 +88,28 @@ final class Planner {
     List<Definition> early = createAll(pending, Definition::isEarly);
     List<Table> tables = new ArrayList<>();
     for (Table table : chosen) {
-      tables.add(create(table));
+      Table typed =
+          table.withDeclared(
+              table.declared().stream().map(column -> typed(table, column)).toList());
+      if (complete || typed.declared().stream().anyMatch(Column::isGenerated)) {
+        createPostponed();
+        tables.add(create(typed));
+      } else {
+        postponed.add(typed);
+        tables.add(typed);
+      }
     }
     List<Definition> late = complete ? createAll(pending, _ -> true) : List.of();
     for (Definition refused : complete ? pending : List.<Definition>of()) {
       leftOut.add(refused.withRemark(attempt(refused.sql()).orElse("")));
     }
-    List<Sequence> sequences =
-        schema.sequences().stream()
-            .filter(sequence ->
-                attempt("SELECT nextval(COALESCE(" + sequence.target() + ", ''))").isEmpty())
-            .toList();
+
     return new Plan(
         early,
         tables,
         late,
         leftOut,
-        sequences,
+        sequences(tables),
         schema,
         scope == Scope.CATALOG ? new TargetCatalog(trial).items() : List.of());
   }
@@ -149,9 +161,40 @@ final class Planner {
     return created;
   }
 
-  private Table create(Table given) throws SQLException {
-    Table table =
-        given.withDeclared(given.declared().stream().map(column -> typed(given, column)).toList());
+  private void createPostponed() {
+    while (!postponed.isEmpty()) {
+      create(postponed.remove());
+    }
+  }
+
+  /** The counters of the identity columns, and the sequences that the target accepts. */
+  private List<Sequence> sequences(List<Table> tables) {
+    Set<String> counters = new HashSet<>();
+    for (Table table : tables) {
+      table.declared().stream()
+          .filter(column -> !column.identity().isEmpty())
+          .forEach(column ->
+              counters.add(
+                  Sequence.ofColumn(table.source(), table.target(), column.name()).target()));
+    }
+    return schema.sequences().stream()
+        .filter(sequence ->
+            counters.contains(sequence.target())
+                || attempt("SELECT nextval(COALESCE(" + sequence.target() + ", ''))").isEmpty())
+        .toList();
+  }
+
+  private boolean accepts(String type) {
+    String sql = "CREATE TABLE \"phenix probe\" (c " + type + ")";
+    if (probe(sql).isEmpty()) {
+      return true;
+    }
+    createPostponed(); // It may be the row type of one.
+    return probe(sql).isEmpty();
+  }
+
+  private Table create(Table given) {
+    Table table = given;
     Optional<String> refusal = attempt(table.definition());
     if (refusal.isPresent()) {
       table = withoutRefusedExpressions(table);
@@ -174,10 +217,7 @@ final class Planner {
       leftOut.add(Definition.leftOut("generated column", name, "excluded"));
       return column.leftOut();
     }
-    boolean accepted =
-        acceptedTypes.computeIfAbsent(
-            column.type().sql(),
-            type -> probe("CREATE TABLE \"phenix probe\" (c " + type + ")").isEmpty());
+    boolean accepted = acceptedTypes.computeIfAbsent(column.type().sql(), this::accepts);
     if (options.asText().contains(name)) {
       return column.withType(column.type().asText());
     }
