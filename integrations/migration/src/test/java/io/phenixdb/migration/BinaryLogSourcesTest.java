@@ -95,9 +95,10 @@ class BinaryLogSourcesTest {
             CREATE TABLE club (id INT PRIMARY KEY);
             CREATE TABLE person (login VARCHAR(9) PRIMARY KEY, club INT, FOREIGN KEY (club) REFERENCES club (id) ON DELETE CASCADE);
             CREATE TABLE post (id INT PRIMARY KEY, login VARCHAR(9), FOREIGN KEY (login) REFERENCES person (login) ON DELETE CASCADE ON UPDATE CASCADE);
+            CREATE TABLE vote (login VARCHAR(9), weight DOUBLE, FOREIGN KEY (login) REFERENCES person (login) ON DELETE CASCADE);
             CREATE TABLE basket AS SELECT 1 AS n;
             INSERT INTO club VALUES (1);
-            INSERT INTO person VALUES ('kim', 1), ('lee', NULL), ('max', NULL)\
+            INSERT INTO person VALUES ('kim', 1), ('lee', NULL), ('max', NULL), ('ann', NULL)\
             """);
     try (SqlConnection early = Migrator.connect(migrator.source())) {
       for (String sql :
@@ -118,6 +119,8 @@ class BinaryLogSourcesTest {
         DELETE FROM club;
         DELETE person, post FROM person STRAIGHT_JOIN post ON post.login = person.login;
         INSERT INTO post VALUES (4, 'MAX'), (5, 'Max');
+        INSERT INTO vote VALUES ('ann', 3), ('ann', 3);
+        DELETE person, vote FROM person STRAIGHT_JOIN vote ON vote.login = person.login;
         UPDATE person SET login = 'Max';
         # nightly
         /*!40000 TRUNCATE BASKET */;

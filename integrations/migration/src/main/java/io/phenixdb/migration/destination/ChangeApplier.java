@@ -31,8 +31,11 @@ public final class ChangeApplier implements ChangeSink {
   private final Map<TableName, Table> tables = new HashMap<>();
   private final Map<Table, TableWriter> writers = new HashMap<>();
 
-  /** What repeated actions have deleted. A DELETE of several tables logs such rows as well. */
-  private final Map<Table, Set<Row>> cascaded = new HashMap<>();
+  /**
+   * For each child table, the references whose parents this transaction has deleted. A DELETE of
+   * several tables can log such a child row afterwards, as it was before the action.
+   */
+  private final Map<Table, Map<Cascade, Set<Row>>> orphaned = new HashMap<>();
 
   /** Gives strings equal keys if a collation of the source holds them equal. */
   public interface Collator {
@@ -54,18 +57,28 @@ public final class ChangeApplier implements ChangeSink {
 
   @Override
   public void begin() {
-    cascaded.clear();
+    orphaned.clear();
   }
 
   @Override
   public void apply(Change change) throws SQLException {
     Table table = change.table();
     if (!(change instanceof Change.Delete delete)) {
-      cascaded.remove(table);
-    } else if (cascaded.getOrDefault(table, Set.of()).contains(table.identity(delete.before()))) {
+      orphaned.remove(table);
+      applyWithActions(change);
       return;
     }
-    applyWithActions(change);
+    Row row = delete.before();
+    for (Map.Entry<Cascade, Set<Row>> done : orphaned.getOrDefault(table, Map.of()).entrySet()) {
+      int[] referencing = table.positions(done.getKey().childColumns());
+      if (done.getValue().contains(row.select(referencing))) {
+        if (done.getKey().onDelete() == Cascade.Action.CASCADE) {
+          return;
+        }
+        row = row.with(referencing, new Row(new String[referencing.length]));
+      }
+    }
+    applyWithActions(new Change.Delete(table, row, delete.cascades()));
   }
 
   private void applyWithActions(Change change) throws SQLException {
@@ -113,6 +126,14 @@ public final class ChangeApplier implements ChangeSink {
         if (!spelling.equals(replacement)) {
           applyToChildren(cascade, spelling, replacement);
         }
+        if (after == null) {
+          orphaned
+              .computeIfAbsent(child(cascade), _ -> new HashMap<>())
+              .computeIfAbsent(cascade, _ -> new HashSet<>())
+              .add(spelling);
+        } else {
+          orphaned.remove(child(cascade));
+        }
       }
     }
   }
@@ -148,11 +169,7 @@ public final class ChangeApplier implements ChangeSink {
     Optional<Row> found;
     while ((found = writer(child).find(referencing, old)).isPresent()) {
       Row row = found.get();
-      if (replacement == null) {
-        cascaded.computeIfAbsent(child, _ -> new HashSet<>()).add(child.identity(row));
-      } else {
-        cascaded.remove(child);
-      }
+
       applyWithActions(
           replacement == null
               ? new Change.Delete(child, row, true)
