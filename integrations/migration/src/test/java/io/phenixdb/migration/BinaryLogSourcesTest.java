@@ -3,6 +3,7 @@ package io.phenixdb.migration;
 import static io.phenixdb.migration.Migrator.execute;
 import static io.phenixdb.migration.Migrator.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.migration.model.SqlConnection;
@@ -197,5 +198,19 @@ class BinaryLogSourcesTest {
                 + SqlText.join(sets, "CONVERT(@t USING %1$s) AS in_%1$s"::formatted, ", "));
     migrator.succeeds("", "no differences");
     assertEquals(1, PlainJdbc.assertEqualRows(migrator.source(), migrator.target()), kind.name());
+  }
+
+  @Test
+  void writersOfATableWithoutSnapshotsWaitUntilItIsCopied() throws Exception {
+    Migrator migrator = migrator("locked", "CREATE TABLE t ENGINE = MyISAM AS SELECT 1 AS n");
+    String write = "SET lock_wait_timeout = 1;\nINSERT INTO t VALUES (2)";
+    Migrator.Result copy =
+        migrator.runWhen(
+            "copying",
+            () -> assertThrows(SQLException.class, () -> execute(migrator.source(), write)),
+            "copy");
+    assertEquals(0, copy.code(), copy.output());
+    execute(migrator.source(), write);
+    migrator.succeeds("verify", "2 rows, no differences");
   }
 }

@@ -32,7 +32,11 @@ final class PlainJdbc {
           case "mariadb" ->
               List.of(
                   "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,ANSI_QUOTES', sql_select_limit = 999999999, sql_safe_updates = 0, completion_type = 0");
-          case "phenix" -> List.of("SET catalog_names = 'postgresql'", "SET timezone = 'UTC'");
+          case "phenix" ->
+              List.of(
+                  "SET catalog_names = 'postgresql'",
+                  "SET intervalstyle = 'postgres'",
+                  "SET timezone = 'UTC'");
           default -> List.of();
         };
     for (String sql : settings) {

@@ -106,7 +106,11 @@ final class RandomSchema {
                   random,
                   "(id) | (id) | (id, n) | none | (g)"
                       + (kind == SourceKind.POSTGRES ? " | (id) DEFERRABLE" : ""));
-      create(table, key, parent, random);
+      boolean myIsam = kind.isMySql() && table > 1 && key.equals("(id, n)");
+      create(table, key, myIsam ? -1 : parent, random);
+      if (myIsam) {
+        creation.add(creation.removeLast() + " ENGINE = MyISAM");
+      }
       parent = key.equals("(id)") ? table : parent;
     }
   }

@@ -25,9 +25,4 @@ public interface Audit {
 
   /** Reads rows in PostgreSQL's text form. A collation may let more of them pass the filter. */
   void read(Table table, @Nullable KeyFilter filter, RowConsumer rows) throws SQLException;
-
-  /** Whether concurrent writes to a table are invisible to the snapshot. */
-  default boolean isIsolated(Table table) throws SQLException {
-    return true;
-  }
 }

@@ -24,6 +24,11 @@ public interface Source {
    */
   Snapshot snapshot(List<Table> tables, int readers, boolean positioned) throws SQLException;
 
+  /** The tables that a snapshot with a position has to lock until they are read. */
+  default List<Table> withoutSnapshots(List<Table> tables) throws SQLException {
+    return List.of();
+  }
+
   /** The current states of sequences, in their order. */
   List<Sequence.State> states(List<Sequence> sequences) throws SQLException;
 

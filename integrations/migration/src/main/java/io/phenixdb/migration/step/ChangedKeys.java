@@ -24,11 +24,6 @@ final class ChangedKeys {
   private final Map<Table, Set<String>> keys = new HashMap<>();
   private final Set<Table> whole = new HashSet<>();
 
-  void addAll(Table table) {
-    whole.add(table);
-    keys.remove(table);
-  }
-
   void add(Table table, Row row) {
     if (whole.contains(table)) {
       return;
@@ -41,7 +36,8 @@ final class ChangedKeys {
         || !kind.isCanonical()
         || kind == ValueKind.PRINTED
         || values.size() > MOST_KEYS) {
-      addAll(table);
+      whole.add(table);
+      keys.remove(table);
     }
   }
 

@@ -140,9 +140,12 @@ final class Copy {
     } else if (followed && state.has(MigrationState.Note.UNFOLLOWED)) {
       migration.changeLog().cover();
     }
+    if (followed && resumed) {
+      Replay.prepareSnapshot(migration);
+    }
     try (Snapshot snapshot =
         migration.source().snapshot(migration.tables(), options.jobs(), followed)) {
-      control.transaction(() -> split(snapshot.readers().getFirst()));
+      control.transaction(() -> split(snapshot));
       if (followed && resumed) {
         Replay.catchUp(migration, snapshot.position());
       } else if (followed) {
@@ -160,13 +163,14 @@ final class Copy {
     migration.requireUnaltered();
   }
 
-  private void split(Snapshot.Reader reader) throws SQLException {
+  private void split(Snapshot snapshot) throws SQLException {
     Set<String> split =
         state.chunks().stream().map(MigrationState.Chunk::table).collect(Collectors.toSet());
     for (Table table : migration.tables()) {
       if (split.contains(table.source().sql())) {
         continue;
       }
+      Snapshot.Reader reader = snapshot.readerOf(table);
       long rows = reader.estimateRows(table);
       Column column = KeyRange.column(table);
       List<KeyRange> ranges = List.of(KeyRange.ALL);
@@ -210,9 +214,28 @@ final class Copy {
                     copiedRows.sum(),
                     Math.max(expected, copiedRows.sum()),
                     copiedRows.sum() / seconds());
+    List<MigrationState.Chunk> first =
+        snapshot.locked() instanceof Snapshot.Locked locked
+            ? pending.stream()
+                .filter(chunk -> locked.tables().contains(tables.get(chunk.table())))
+                .toList()
+            : List.of();
+    if (snapshot.locked() instanceof Snapshot.Locked locked) {
+      copyChunks(List.of(locked.reader()), first, progress);
+      locked.reader().close();
+    }
+    copyChunks(
+        snapshot.readers(),
+        pending.stream().filter(chunk -> !first.contains(chunk)).toList(),
+        progress);
+  }
+
+  private void copyChunks(
+      List<Snapshot.Reader> readers, List<MigrationState.Chunk> pending, Runnable progress)
+      throws SQLException {
     List<Worker> workers = new ArrayList<>();
     try {
-      for (Snapshot.Reader reader : snapshot.readers()) {
+      for (Snapshot.Reader reader : readers) {
         workers.add(new Worker(reader, migration.target().connectAsReplica()));
       }
       Parallel.run(workers, pending, this::copyChunk, progress);

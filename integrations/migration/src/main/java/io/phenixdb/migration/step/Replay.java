@@ -70,6 +70,13 @@ final class Replay {
     follow(migration, until, Stop.NEVER, new Lag(migration.out()));
   }
 
+  /** Applies the backlog first if writers would otherwise wait for that during a snapshot. */
+  static void prepareSnapshot(Migration migration) throws SQLException {
+    if (!migration.source().withoutSnapshots(migration.tables()).isEmpty()) {
+      catchUp(migration, migration.changeLog().end());
+    }
+  }
+
   /** Applies transactions until the position is reached or a stop is wanted. */
   static void follow(Migration migration, long until, Stop stop, Lag lag) throws SQLException {
     Set<String> unfollowed = Set.copyOf(migration.state().notes(MigrationState.Note.UNFOLLOWED));

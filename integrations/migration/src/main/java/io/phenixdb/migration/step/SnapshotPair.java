@@ -29,7 +29,7 @@ final class SnapshotPair implements AutoCloseable {
   private final int jobs;
   private final List<SqlConnection> sessions = new ArrayList<>();
   private final Map<Table, Set<Row>> skipped = new HashMap<>();
-  private List<Snapshot.Reader> readers = List.of();
+  private Snapshot snapshot = new Snapshot(List.of(), Snapshot.NO_POSITION);
   private long marker;
 
   /** What one thread reads. */
@@ -45,7 +45,7 @@ final class SnapshotPair implements AutoCloseable {
    */
   void openCurrent(List<Table> tables) throws SQLException {
     openTarget();
-    readers = steps.source().snapshot(tables, jobs, false).readers();
+    snapshot = steps.source().snapshot(tables, jobs, false);
   }
 
   /** Opens equal states. Before the cutover, the feed is needed only for {@link #marker}. */
@@ -54,8 +54,9 @@ final class SnapshotPair implements AutoCloseable {
       alignWithTarget(migration);
       return;
     }
-    Snapshot snapshot = steps.source().snapshot(migration.tables(), jobs, true);
-    readers = snapshot.readers();
+    Replay.prepareSnapshot(migration);
+    snapshot = steps.source().snapshot(migration.tables(), jobs, true);
+
     Replay.catchUp(migration, snapshot.position());
     marker = feed == null ? 0 : feed.mark();
     openTarget();
@@ -76,7 +77,7 @@ final class SnapshotPair implements AutoCloseable {
               skipped.computeIfAbsent(table, _ -> new HashSet<>()).add(table.identity(row)));
       writeBack.catchUp(after);
     }
-    readers = steps.source().snapshot(migration.tables(), jobs, false).readers();
+    snapshot = steps.source().snapshot(migration.tables(), jobs, false);
   }
 
   private void connect() throws SQLException {
@@ -103,7 +104,27 @@ final class SnapshotPair implements AutoCloseable {
     return skipped.getOrDefault(table, Set.of());
   }
 
-  List<Worker> workers() {
+  Audit source() {
+    return snapshot.readers().getFirst().audit();
+  }
+
+  /** Runs a job for each table, once. Locked tables come first, and are then released. */
+  void forEach(List<Table> tables, Parallel.Job<Worker, Table> job, Runnable tick)
+      throws SQLException {
+    List<Table> rest = new ArrayList<>(tables);
+    if (snapshot.locked() instanceof Snapshot.Locked locked) {
+      Parallel.run(
+          workers(List.of(locked.reader())),
+          tables.stream().filter(locked.tables()::contains).toList(),
+          job,
+          tick);
+      locked.reader().close();
+      rest.removeAll(locked.tables());
+    }
+    Parallel.run(workers(snapshot.readers()), rest, job, tick);
+  }
+
+  private List<Worker> workers(List<Snapshot.Reader> readers) {
     return IntStream.range(0, readers.size())
         .mapToObj(i -> new Worker(readers.get(i).audit(), sessions.get(i)))
         .toList();
@@ -111,7 +132,7 @@ final class SnapshotPair implements AutoCloseable {
 
   @Override
   public void close() {
-    readers.forEach(Snapshot.Reader::close);
+    snapshot.close();
     sessions.forEach(SqlConnection::close);
   }
 }

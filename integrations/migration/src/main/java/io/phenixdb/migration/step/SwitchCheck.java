@@ -8,8 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The verification of a cutover or rollback. Everything is compared while the application writes.
@@ -24,7 +22,6 @@ final class SwitchCheck {
   private final Migration migration;
   private final Steps steps;
   private final TargetFeed feed;
-  private final Set<Table> postponed = ConcurrentHashMap.newKeySet();
 
   /** The position of the feed up to which all changes are verified. */
   private long verified;
@@ -43,7 +40,7 @@ final class SwitchCheck {
           snapshots.openAligned(migration, feed);
         }
         long start = System.nanoTime();
-        Verify verify = new Verify(steps, snapshots, postponed);
+        Verify verify = new Verify(steps, snapshots);
         if (round == 0) {
           requireNone(verify.everything(new SchemaComparison(steps, migration.plan(), migration)));
         } else {
@@ -61,7 +58,7 @@ final class SwitchCheck {
   /** Both sides must refuse writes, and have all changes. */
   void duringPause() throws SQLException {
     ChangedKeys keys = changedUntil(feed.markAfter(verified));
-    postponed.forEach(keys::addAll);
+
     List<Table> tables = tablesOf(keys);
     if (tables.isEmpty()) {
       return;
@@ -69,7 +66,7 @@ final class SwitchCheck {
     try (SnapshotPair snapshots =
         new SnapshotPair(steps, Math.min(tables.size(), steps.options().jobs()))) {
       snapshots.openCurrent(tables);
-      requireNone(new Verify(steps, snapshots, null).only(tables, keys));
+      requireNone(new Verify(steps, snapshots).only(tables, keys));
     }
   }
 

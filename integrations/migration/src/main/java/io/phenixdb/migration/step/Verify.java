@@ -9,38 +9,30 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares a {@link SnapshotPair}, and prints the differences. Used once. */
 final class Verify {
   private final Steps steps;
   private final SnapshotPair snapshots;
-  private final @Nullable Set<Table> postponed;
+
   private final LongAdder rows = new LongAdder();
   private final Queue<String> differences = new ConcurrentLinkedQueue<>();
 
-  /**
-   * A comparison of open snapshots.
-   *
-   * @param postponed if not null, a thread-safe set that takes the tables which differ but have no
-   *     snapshots
-   */
-  Verify(Steps steps, SnapshotPair snapshots, @Nullable Set<Table> postponed) {
+  /** A comparison of open snapshots. */
+  Verify(Steps steps, SnapshotPair snapshots) {
     this.steps = steps;
     this.snapshots = snapshots;
-    this.postponed = postponed;
   }
 
   /** The step verify. Returns whether source and target are equal. */
   static boolean run(Steps steps) throws SQLException {
     try (SnapshotPair snapshots = new SnapshotPair(steps, steps.options().jobs())) {
       SchemaComparison schemas = open(steps, snapshots);
-      return new Verify(steps, snapshots, null).everything(schemas).isEmpty();
+      return new Verify(steps, snapshots).everything(schemas).isEmpty();
     }
   }
 
@@ -75,9 +67,10 @@ final class Verify {
   /** Compares the definitions and all rows, and returns one of the differences. */
   Optional<String> everything(SchemaComparison schemas) throws SQLException {
     List<Table> tables = schemas.comparable();
-    List<String> ofSchema = schemas.run(snapshots.workers().getFirst().source(), tables);
-    ofSchema.forEach(steps.out()::println);
     compare(tables, _ -> List.of());
+    List<String> ofSchema = schemas.run(snapshots.source(), tables);
+    ofSchema.forEach(steps.out()::println);
+
     int changing = tables.stream().mapToInt(table -> snapshots.skipped(table).size()).sum();
     steps
         .out()
@@ -100,8 +93,7 @@ final class Verify {
 
   private void compare(List<Table> tables, Function<Table, List<KeyFilter>> filtersOf)
       throws SQLException {
-    Parallel.run(
-        snapshots.workers(),
+    snapshots.forEach(
         tables,
         (worker, table) -> {
           TableComparison comparison = new TableComparison(table, snapshots.skipped(table), rows);
@@ -110,12 +102,7 @@ final class Verify {
               filters.isEmpty()
                   ? comparison.run(worker.source(), worker.target())
                   : comparison.run(worker.source(), worker.target(), filters);
-          if (lines.isEmpty()) {
-            return;
-          }
-          if (postponed != null && !worker.source().isIsolated(table)) {
-            postponed.add(table);
-          } else {
+          if (!lines.isEmpty()) {
             differences.add(lines.getFirst());
             steps.out().println(String.join(System.lineSeparator(), lines));
           }

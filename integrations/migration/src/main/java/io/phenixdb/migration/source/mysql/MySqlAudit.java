@@ -44,15 +44,6 @@ record MySqlAudit(SqlConnection connection) implements Audit {
     return connection.columns(from(table));
   }
 
-  @Override
-  public boolean isIsolated(Table table) throws SQLException {
-    return connection
-        .texts(
-            "SELECT engine FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?",
-            table.source().name())
-        .contains("InnoDB");
-  }
-
   /** The expression for the UTF-8 text of a column, or nothing for a binary one. */
   private static Optional<String> text(Column column) {
     String type = column.sourceType();

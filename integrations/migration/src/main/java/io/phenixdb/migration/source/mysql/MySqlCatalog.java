@@ -122,7 +122,7 @@ final class MySqlCatalog {
       schema
           .warnings()
           .add(
-              "table %s uses %s, which has no snapshots: do not write to it during copy and verify"
+              "table %s uses %s, which has no snapshots: its writers wait while it is read; with --no-follow or without the privilege LOCK TABLES, do not write to it during copy and verify"
                   .formatted(name, table.text(2)));
     }
     if (table.text(3).contains("partitioned")) {

@@ -76,6 +76,10 @@ final class MySqlRequirements {
         .allMatch(privilege -> hasAny(global, privilege));
   }
 
+  boolean locksTables() {
+    return hasAny(ofDatabase, "LOCK TABLES");
+  }
+
   boolean seesAllTables() {
     return hasAny(ofDatabase, "SELECT");
   }
@@ -95,7 +99,7 @@ final class MySqlRequirements {
     if (!hasAny(global, "REPLICATION SLAVE", "REPLICATION REPLICA")) {
       return lacks("REPLICATION SLAVE");
     }
-    if (!hasAny(global, "RELOAD", "FLUSH_TABLES") && !hasAny(ofDatabase, "LOCK TABLES")) {
+    if (!hasAny(global, "RELOAD", "FLUSH_TABLES") && !locksTables()) {
       return lacks("RELOAD or LOCK TABLES");
     }
     boolean replica =

@@ -32,6 +32,8 @@ import java.util.Properties;
 public final class MySqlSource implements Source {
   private static final String CONNECT_MILLIS = "10000";
   private static final int ACCESS_DENIED = 1227;
+  private static final int LOCK_TIMEOUT = 1205;
+  private static final int LOCK_ATTEMPTS = 15;
 
   /** The settings that decide which rows and values a statement sees, or that would end it. */
   private static final String SETTINGS =
@@ -149,6 +151,37 @@ public final class MySqlSource implements Source {
   /** Writers wait while the readers begin their transactions, so that all see the same state. */
   @Override
   public Snapshot snapshot(List<Table> tables, int count, boolean positioned) throws SQLException {
+    List<Table> toLock = positioned ? withoutSnapshots(tables) : List.of();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return openSnapshot(tables, count, positioned, toLock);
+      } catch (SQLException e) {
+        if (e.getErrorCode() != LOCK_TIMEOUT || attempt == LOCK_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  @Override
+  public List<Table> withoutSnapshots(List<Table> tables) throws SQLException {
+    try (SqlConnection connection = connect()) {
+      List<String> names =
+          connection.texts(
+              "SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND engine <> 'InnoDB'");
+      return names.isEmpty() || !new MySqlRequirements(connection).locksTables()
+          ? List.of()
+          : tables.stream().filter(table -> names.contains(table.source().name())).toList();
+    }
+  }
+
+  private static String lockStatement(List<Table> tables) {
+    return "LOCK TABLES "
+        + SqlText.join(tables, table -> quote(table.source().name()) + " READ", ", ");
+  }
+
+  private Snapshot openSnapshot(
+      List<Table> tables, int count, boolean positioned, List<Table> toLock) throws SQLException {
     List<SqlConnection> connections = new ArrayList<>();
     try (SqlConnection lock = connect()) {
       while (connections.size() < count) {
@@ -162,8 +195,17 @@ public final class MySqlSource implements Source {
         connection.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY");
       }
       long position = positioned ? BinaryLog.end(lock) : Snapshot.NO_POSITION;
+      // A transaction may hold one of the tables, and wait for the first lock to commit.
+      Snapshot.Locked locked =
+          toLock.isEmpty()
+              ? null
+              : new Snapshot.Locked(
+                  new Reader(
+                      new SqlConnection(
+                          connect().jdbc(), "SET lock_wait_timeout = 1", lockStatement(toLock))),
+                  toLock);
       return new Snapshot(
-          connections.stream().<Snapshot.Reader>map(Reader::new).toList(), position);
+          connections.stream().<Snapshot.Reader>map(Reader::new).toList(), position, locked);
     } catch (SQLException | RuntimeException e) {
       connections.forEach(SqlConnection::close);
       throw e;
@@ -179,9 +221,7 @@ public final class MySqlSource implements Source {
             "cannot lock the source for a snapshot: " + MigrationException.reason(e), e);
       }
       try {
-        lock.execute(
-            "LOCK TABLES "
-                + SqlText.join(tables, table -> quote(table.source().name()) + " READ", ", "));
+        lock.execute(lockStatement(tables));
       } catch (SQLException second) {
         throw new MigrationException(
             "cannot lock the source for a snapshot: %s. With --jobs 1 --no-follow, no lock is needed."
