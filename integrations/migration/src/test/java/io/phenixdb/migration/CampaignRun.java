@@ -96,13 +96,8 @@ final class CampaignRun {
     underLoad(
         true,
         () -> {
-          List<String> ddl = withDdl ? schema.definition(random) : List.of();
-          Future<?> changing = inBackground(() -> define(migrator.source(), ddl));
-          try {
-            attempt("follow --until-caught-up");
-          } finally {
-            changing.get();
-          }
+          define(migrator.source(), withDdl ? schema.definition(random) : List.of());
+          attempt("follow --until-caught-up");
           step("cutover" + verification);
         });
     compare();
