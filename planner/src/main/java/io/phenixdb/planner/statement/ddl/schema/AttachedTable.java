@@ -89,6 +89,15 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
           SqlState.WRONG_OBJECT_TYPE,
           "a partition cannot be typed, inherit or be inherited");
     }
+    for (ColumnDefinition column : table.visibleColumns()) {
+      ColumnDefinition inherited =
+          parent.table().columns().get(parent.table().columnOrdinal(column.name()));
+      refuse(
+          place,
+          column.generationSql() instanceof String own && !own.equals(inherited.generationSql()),
+          "the expression of its column " + column.name(),
+          "DROP EXPRESSION");
+    }
     refuse(place, table.versioning() != null, "its history", "DROP SYSTEM VERSIONING");
     refuse(
         place,
