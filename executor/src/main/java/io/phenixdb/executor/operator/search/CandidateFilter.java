@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator.search;
 
+import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
@@ -12,6 +13,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.ColumnRange;
 import io.phenixdb.storage.engine.read.RowIdSet;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class CandidateFilter {
   /** Share of the rows up to which an index finds them faster than a scan. */
   private static final double FEW = 0.03;
+
+  /** The same for a filter that only compares numbers. */
+  private static final double FEW_OF_NUMBERS = 0.005;
 
   /**
    * Share of the rows up to which a dictionary finds them faster than a search tests its
@@ -98,6 +103,15 @@ public final class CandidateFilter {
     return !comesOften;
   }
 
+  /** Whether a scan evaluates the filter with SIMD comparisons. */
+  private boolean comparesNumbers() {
+    return filter.condition() instanceof Evaluator test
+        && test.narrows()
+        && plan.filterColumns().stream()
+            .allMatch(column ->
+                column < 0 || plan.table().columns().get(column).type().layout() == Layout.LONG);
+  }
+
   /** The share of rows that passed when this was last known. */
   public FilterSelectivity passingShare() {
     return filter.share();
@@ -113,6 +127,11 @@ public final class CandidateFilter {
         input,
         inputRow,
         filter.share().get(),
+        comparesNumbers()
+            ? CandidateRows.Alternative.SCAN_OF_NUMBERS
+            : filter.lookup() != null
+                ? CandidateRows.Alternative.INDEX
+                : CandidateRows.Alternative.SCAN,
         context.statistics(plan));
   }
 
@@ -137,7 +156,10 @@ public final class CandidateFilter {
   private RowIdSet passing() {
     Passing known = asked == null ? null : known(asked);
     Operator lookup = filter.lookup();
-    if (known == null && lookup != null && !comesOften && filter.share().get() <= FEW) {
+    if (known == null
+        && lookup != null
+        && !comesOften
+        && filter.share().get() <= (comparesNumbers() ? FEW_OF_NUMBERS : FEW)) {
       return lookedUp(lookup);
     }
     if (known == null && byMembers(true) instanceof RowIdSet rows) {

@@ -8,12 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The filter of a search for one input row, asked about candidates: their columns are fetched. */
 public final class CandidateRows implements BatchFilter {
+  /** How all rows that pass would be found. */
+  enum Alternative {
+    SCAN_OF_NUMBERS,
+    INDEX,
+    SCAN
+  }
+
   private final TableReader table;
   private final int[] columns;
   private final RowCondition condition;
   private final @Nullable Batch input;
   private final int inputRow;
   private final double share;
+  private final Alternative alternative;
   private final ScanStatistics statistics;
   private long asked;
   private long passed;
@@ -31,6 +39,7 @@ public final class CandidateRows implements BatchFilter {
       @Nullable Batch input,
       int inputRow,
       double share,
+      Alternative alternative,
       ScanStatistics statistics) {
     this.table = table;
     this.columns = columns;
@@ -38,6 +47,7 @@ public final class CandidateRows implements BatchFilter {
     this.input = input;
     this.inputRow = inputRow;
     this.share = share;
+    this.alternative = alternative;
     this.statistics = statistics;
   }
 
@@ -73,5 +83,14 @@ public final class CandidateRows implements BatchFilter {
   /** Rows of these that passed. */
   public long passed() {
     return passed;
+  }
+
+  @Override
+  public long budget(long tableRows) {
+    return switch (alternative) {
+      case SCAN_OF_NUMBERS -> 100 + tableRows / 10_000;
+      case INDEX -> 100 + (long) Math.sqrt(tableRows);
+      case SCAN -> BatchFilter.super.budget(tableRows);
+    };
   }
 }

@@ -156,11 +156,15 @@ public final class RowIdSet implements RowFilter {
   /** The ids that another set has too. */
   public RowIdSet intersection(RowIdSet other) {
     RowIdSet both = new RowIdSet();
-    forEach(rowId -> {
-      if (other.accepts(rowId)) {
-        both.add(rowId);
+    for (int page = 0; page < Math.min(pages.length, other.pages.length); page++) {
+      if (pages[page] instanceof long[] words && other.pages[page] instanceof long[] otherWords) {
+        for (int word = 0; word < PAGE_WORDS; word++) {
+          both.addWord((long) page << PAGE_BITS | (long) word << 6, words[word] & otherWords[word]);
+        }
       }
-    });
+    }
+    both.others.or(others);
+    both.others.and(other.others);
     return both;
   }
 

@@ -72,7 +72,8 @@ final class GraphSearcher {
     int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
     double width = wanted / goal.share();
     Effort effort = effort(accuracyPercent, width);
-    double maxWidth = goal.asked() == null ? maxWidth() : Math.max(maxWidth(), goal.mostAsked());
+    double maxWidth =
+        goal.asked() == null ? maxWidth() : goal.mostAsked() + graph.options().searchEffort();
     RowSubset scanned = null;
     if (goal.filter() instanceof RowSubset subset) {
       if (subset.size() <= (graph.hasCodes() ? (long) RANKED_PER_ROW * wanted : RowSubset.FEW)) {

@@ -16,4 +16,9 @@ public interface BatchFilter {
 
   /** About the share of all rows that is accepted, above 0. */
   double share();
+
+  /** The number of candidates beyond which finding all accepted rows of a table costs less. */
+  default long budget(long tableRows) {
+    return 500 + tableRows / 32;
+  }
 }

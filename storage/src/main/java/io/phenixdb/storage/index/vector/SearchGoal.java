@@ -17,17 +17,10 @@ public record SearchGoal(
     long mostAsked,
     NearestRows nearest) {
 
-  /** Rows that are put to a filter in the time in which it is asked about one candidate. */
-  private static final int ROWS_FOR_ONE_ASKED = 32;
-
-  /** Candidates about which a filter is asked though there are few rows. */
-  private static final int MOST_ASKED = 500;
-
   /** A search for k of an index's {@code size} rows, which asks a filter about its candidates. */
   public static SearchGoal asking(
       Ranking ranking, RowFilter filter, BatchFilter asked, int k, long size) {
-    return new SearchGoal(
-        ranking, filter, asked, MOST_ASKED + size / ROWS_FOR_ONE_ASKED, new NearestRows(k));
+    return new SearchGoal(ranking, filter, asked, asked.budget(size), new NearestRows(k));
   }
 
   /** A search with a filter that has been put to all rows, or that accepts all. */

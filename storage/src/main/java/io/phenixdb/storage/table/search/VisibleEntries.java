@@ -68,6 +68,11 @@ sealed class VisibleEntries implements RowFilter {
           public double share() {
             return filter.share();
           }
+
+          @Override
+          public long budget(long tableRows) {
+            return filter.budget(tableRows);
+          }
         };
   }
 

@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * segments share. Thread-safe; the end marks have one writer.
  */
 public final class Segment {
+  private static final int LONG_VECTOR = 256;
+  private static final int FEW_ROWS_SHARE = 16;
+
   private final long id;
   private volatile Tier tier;
   private final String name;
@@ -376,6 +380,13 @@ public final class Segment {
       return NullColumns.of(type, count);
     }
     int slot = slot(block, position);
+    if (tier != Tier.COLD
+        && isFewLongVectors(type, block, count)
+        && !cached.holds(slot)
+        && vectors(block, columnId) instanceof SegmentVectors stored
+        && stored.isInPlace()) {
+      return stored.gather(type, rows, count);
+    }
     boolean singly =
         tier != Tier.COLD
             && !cached.holds(slot)
@@ -385,6 +396,13 @@ public final class Segment {
             ? reader.decode(block, position, rows, count)
             : columnAt(block, position).gather(rows, count);
     return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** Decoding such a block takes milliseconds, and would evict many others from the cache. */
+  private boolean isFewLongVectors(DataType type, int block, int count) {
+    return type.kind() == TypeKind.VECTOR
+        && type.precision() >= LONG_VECTOR
+        && count <= blockRows(block) / FEW_ROWS_SHARE;
   }
 
   /** The vectors of a column that the segment has. A COLD block is read as a whole. */

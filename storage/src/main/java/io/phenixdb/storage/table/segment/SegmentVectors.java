@@ -1,8 +1,11 @@
 package io.phenixdb.storage.table.segment;
 
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.codec.EncodedVectors;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.file.PageCache;
 import java.nio.ByteBuffer;
@@ -37,6 +40,24 @@ final class SegmentVectors implements VectorBlock {
     this.header = part.vectorHeader();
     this.mapped = part.range(0, 1).isDirect() ? part.range(0, part.lengthBytes()) : null;
     this.inPlace = header == null || mapped == null ? null : header.in(mapped);
+  }
+
+  boolean isInPlace() {
+    return inPlace != null;
+  }
+
+  /** The vectors of some rows, as a column. */
+  ColumnVector gather(DataType type, int[] rows, int count) {
+    ColumnBuilder column = new ColumnBuilder(type, count);
+    float[] vector = new float[type.precision()];
+    for (int i = 0; i < count; i++) {
+      if (read(rows[i], vector, 0)) {
+        column.appendVector(vector, 0);
+      } else {
+        column.appendNull();
+      }
+    }
+    return column.build();
   }
 
   /** Whether a read has failed, after which a repair may have replaced the file. */
