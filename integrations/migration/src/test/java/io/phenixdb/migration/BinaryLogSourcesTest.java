@@ -88,6 +88,24 @@ class BinaryLogSourcesTest {
   }
 
   @Test
+  void floatingPointTypesWithAScaleIdentifyTheirRows() throws Exception {
+    Migrator migrator =
+        migrator(
+            "scaled",
+            """
+            CREATE TABLE keyed (d DOUBLE(10, 2) PRIMARY KEY, n INT);
+            CREATE TABLE keyless (d DOUBLE(10, 2), f FLOAT(7, 2), n INT);
+            INSERT INTO keyed VALUES (1.14, 0), (-0.07, 0);
+            INSERT INTO keyless SELECT d, d, n FROM keyed\
+            """);
+    migrator.succeeds("copy");
+    migrator.succeeds("cutover");
+    execute(migrator.target(), "UPDATE keyed SET n = 1;\nUPDATE keyless SET n = 1");
+    migrator.succeeds("rollback");
+    assertEquals(4, PlainJdbc.assertEqualRows(migrator.source(), migrator.target()));
+  }
+
+  @Test
   void cascadesAndUnusualTransactionsAreFollowed() throws Exception {
     Migrator migrator =
         migrator(

@@ -102,15 +102,13 @@ record MySqlAudit(SqlConnection connection) implements Audit {
             + from(table);
     List<Object> parameters = List.of();
     if (filter != null) {
-      parameters =
-          filter.values().stream()
-              .map(new MySqlType(filter.column().sourceType())::toParameter)
-              .toList();
+      MySqlType type = new MySqlType(filter.column().sourceType());
+      parameters = filter.values().stream().map(type::toParameter).toList();
       sql +=
           " WHERE %s IN (%s)"
               .formatted(
-                  MySqlSource.quote(filter.column().sourceName()),
-                  SqlText.markers(parameters.size()));
+                  type.comparable(MySqlSource.quote(filter.column().sourceName())),
+                  SqlText.join(parameters, _ -> type.comparable("?"), ", "));
     }
     List<JdbcReader.ValueReader> readers =
         table.columns().stream().map(MySqlAudit::reader).toList();

@@ -203,7 +203,11 @@ final class MySqlStandby implements Standby {
       for (int position : table.identifying()) {
         Column column = table.columns().get(position);
         String quoted = MySqlSource.quote(column.sourceName());
-        conditions.add(table.hasKey() ? quoted + " = ?" : type(column).sameAsParameter(quoted));
+        MySqlType type = type(column);
+        conditions.add(
+            table.hasKey()
+                ? type.comparable(quoted) + " = " + type.comparable("?")
+                : type.sameAsParameter(quoted));
       }
       return "DELETE FROM %s WHERE %s LIMIT 1"
           .formatted(from(table), String.join(" AND ", conditions));

@@ -292,13 +292,20 @@ final class MySqlType {
         : Row.trimFraction(time.replaceFirst("(\\.\\d{" + fractionDigits() + "})\\d+", "$1"));
   }
 
+  /** An operand of a comparison. A floating-point type with a scale is compared at that scale. */
+  String comparable(String value) {
+    return (family == Family.FLOAT || family == Family.DOUBLE) && arguments.size() == 2
+        ? "CAST(%s AS DECIMAL(65, %s))".formatted(value, arguments.getLast())
+        : value;
+  }
+
   /** The condition that a column has exactly the value of a parameter. */
   String sameAsParameter(String column) {
     return switch (family) {
       case TEXT, ENUM, SET ->
           "CAST(CONVERT(" + column + " USING utf8mb4) AS BINARY) <=> CAST(? AS BINARY)";
       case JSON -> column + " <=> CAST(? AS JSON)";
-      default -> column + " <=> ?";
+      default -> comparable(column) + " <=> " + comparable("?");
     };
   }
 
