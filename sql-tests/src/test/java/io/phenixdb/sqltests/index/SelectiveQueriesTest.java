@@ -25,6 +25,15 @@ class SelectiveQueriesTest {
           "(?:Seq|Heap|Index|Only) Scan (?:Backward )?(?:using \\w+ )?on .*actual .*rows=([\\d.]+) loops=(\\d+)");
   private static final Pattern REMOVED = Pattern.compile("Rows Removed by Filter: (\\d+)");
 
+  /** Its subquery stops early, but the one inside that scans, so the plan is its own fallback. */
+  private static final String NESTED_SCAN =
+      """
+      SELECT id, (SELECT v FROM (SELECT id, (SELECT count(*) FROM account a WHERE a.parent = t.id
+        AND EXISTS (SELECT 1 FROM post p WHERE p.v = a.v)) AS v
+        FROM (SELECT id FROM team ORDER BY id LIMIT 30) t) c WHERE c.id = s.parent)
+      FROM account s WHERE parent = 17 ORDER BY id\
+      """;
+
   private final SelectiveQueries queries =
       new SelectiveQueries(Long.getLong("phenix.test.seed", 1), TEAMS);
 
@@ -70,7 +79,7 @@ class SelectiveQueriesTest {
       Sql.execute(plain, small.schema("") + "SET enable_rewrites = off");
       Sql.execute(sharded, "ALTER DATABASE ADD SHARDS 3;\n" + small.schema("DISTRIBUTED BY (id)"));
       for (int i = 0; i < Integer.getInteger("phenix.test.queries", 100); i++) {
-        String sql = small.next();
+        String sql = i == 0 ? NESTED_SCAN : small.next();
         assertEquals(Sql.rows(plain, sql), Sql.rows(sharded, sql), sql);
       }
     }

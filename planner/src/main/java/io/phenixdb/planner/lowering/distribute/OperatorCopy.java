@@ -49,13 +49,15 @@ final class OperatorCopy {
         : (PhysicalPlan) new OperatorCopy(plan, inputs, UnaryOperator.identity()).record(plan);
   }
 
-  /** The operator with each of its fallbacks replaced. */
+  /** The operator with its fallbacks replaced. One that is also an input is replaced as that. */
   static PhysicalPlan withFallbacks(PhysicalPlan plan, UnaryOperator<PhysicalPlan> replacement) {
     if (plan.fallbacks().isEmpty()) {
       return plan;
     }
     OperatorCopy copy = new OperatorCopy(plan, plan.inputs(), UnaryOperator.identity());
-    plan.fallbacks().forEach(fallback -> copy.inputs.put(fallback, replacement.apply(fallback)));
+    plan.fallbacks().stream()
+        .filter(fallback -> plan.inputs().stream().noneMatch(input -> input == fallback))
+        .forEach(fallback -> copy.inputs.put(fallback, replacement.apply(fallback)));
     return (PhysicalPlan) copy.record(plan);
   }
 
