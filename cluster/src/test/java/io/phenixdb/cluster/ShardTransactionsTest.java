@@ -442,6 +442,17 @@ class ShardTransactionsTest extends ShardedClusterFixture {
   }
 
   @Test
+  void anyNodeReadsTheChangesOfSeveralTables() {
+    cluster.createAccounts("debit");
+    cluster.createAccounts("credit");
+    assertEquals(
+        120,
+        nodes.run(
+            cluster.leadingNone(0),
+            "SELECT COUNT(*) FROM TABLE(CHANGES(ARRAY['debit', 'credit']))"));
+  }
+
+  @Test
   void aConsumerOfTheChangeFeedResumesOnAnyNode() {
     cluster.createAccounts("fed");
     String consume =
