@@ -106,12 +106,22 @@ final class OperatorForms {
     return value;
   }
 
+  /** The sums with a time with time zone are declared for one order of their operands. */
+  private static boolean isDeclaredReversed(DataType left, DataType right) {
+    return right.is(ExtendedKind.TIMETZ)
+        ? Casts.isInterval(left) || left.is(ExtendedKind.INTERVAL)
+        : left.is(ExtendedKind.TIMETZ) && right.kind() == TypeKind.DATE;
+  }
+
   private static RexNode arithmetic(Functions functions, Call call, ArithmeticOperator operator) {
     if (operator == ArithmeticOperator.SUBTRACT
         && (call.type(0).is(ExtendedKind.PG_LSN) || call.type(1).is(ExtendedKind.PG_LSN))) {
       return functions.call(call.renamed("PG_WAL_LSN_DIFF"));
     }
     List<RexNode> operands = functions.arithmetic().typed(operator, call.get(0), call.get(1));
+    if (operator == ArithmeticOperator.ADD && isDeclaredReversed(call.type(0), call.type(1))) {
+      operands = operands.reversed();
+    }
     if (operands.stream().allMatch(operand -> Untyped.of(operand) != null)) {
       if (functions.coercion().dialect().isPostgres()
           || call.text(0) != null
