@@ -10,11 +10,11 @@ import io.phenixdb.benchmarks.vector.VectorTable;
 import java.sql.Connection;
 import java.util.List;
 
-/** Memory that a vector takes in its table, and once more in an index. */
+/** Memory that a vector takes in its table, and that its entry takes in an index. */
 public final class VectorMemoryBenchmark implements Benchmark {
   private static final int DIMENSION = 128;
   // Fewer vectors drown in the megabytes that earlier work in the same process gives back.
-  private static final int MIN_COUNTED = 20_000;
+  private static final int MIN_COUNTED = 100_000;
 
   @Override
   public String name() {
