@@ -10,11 +10,12 @@ public final class PostgresServer {
   private PostgresServer() {}
 
   /** The running server, or null where PostgreSQL is not installed. */
-  public static @Nullable DatabaseServer start() throws IOException, InterruptedException {
+  public static @Nullable DatabaseServer start(String... settings)
+      throws IOException, InterruptedException {
     if (!TestPostgres.isInstalled()) {
       return null;
     }
-    TestPostgres server = TestPostgres.startWithDefaults();
+    TestPostgres server = TestPostgres.startWithDefaults(settings);
     return new DatabaseServer("PostgreSQL", server.url("postgres"), server.port(), server);
   }
 

@@ -12,11 +12,13 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +29,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Spec;
         "Searches below joins, filters and groups through the PostgreSQL port, in a heap of 2 GB.")
 public final class RetrievalCommand implements Callable<Integer> {
   private static final int DIMENSION = 768;
+  private static final int PASSES = 3;
   private static final double TARGET_RECALL = 0.95;
   private static final List<Integer> SEARCH_WIDTHS = List.of(20, 40, 60, 100, 200, 400, 1_000);
 
@@ -55,8 +60,11 @@ public final class RetrievalCommand implements Callable<Integer> {
   @Option(names = "--rows", paramLabel = "N", description = "chunks (default: 200000)")
   private int rows = 200_000;
 
-  @Option(names = "--seconds", paramLabel = "S", description = "for each shape (default: 2)")
-  private double seconds = 2;
+  @Option(
+      names = "--seconds",
+      paramLabel = "S",
+      description = "for each shape and pass (default: 1)")
+  private double seconds = 1;
 
   @Option(
       names = "--vectors",
@@ -90,15 +98,14 @@ public final class RetrievalCommand implements Callable<Integer> {
           searcher.execute("CREATE VECTOR INDEX chunk_e ON chunk (e) DISTANCE COSINE"));
       searcher.awaitIndexes();
       searcher.execute("CHECKPOINT");
-      for (Shape shape : Shape.ALL) {
-        searcher.run(shape, false);
-      }
+      passes(searcher, false);
       own = measure("PhenixDB", searcher, true);
       besideWriter(server, searcher);
     } finally {
       Folders.delete(folder);
     }
-    try (DatabaseServer postgres = peers ? PostgresServer.start() : null) {
+    try (DatabaseServer postgres =
+        peers ? PostgresServer.start("shared_buffers=4GB", "jit=off") : null) {
       if (postgres != null) {
         comparePgvector(postgres, corpus, own);
       } else if (peers) {
@@ -144,17 +151,17 @@ public final class RetrievalCommand implements Callable<Integer> {
 
   private Searcher loaded(Connection connection, Corpus corpus) throws SQLException, IOException {
     corpus.load(connection);
-    return new Searcher(connection, corpus, Duration.ofMillis(Math.round(seconds * 1_000)));
+    return new Searcher(
+        connection, corpus, Duration.ofMillis(Math.round(seconds * 1_000)), new AtomicInteger());
   }
 
   private Map<Shape, Searcher.Result> measure(String title, Searcher searcher, boolean judged)
       throws SQLException {
     print("%n%-30s %9s %7s %9s", title, "ms", "recall", "to plain");
-    Map<Shape, Searcher.Result> results = new LinkedHashMap<>();
+    Map<Shape, Searcher.Result> results = passes(searcher, judged);
     Map<Shape.Kind, Double> plain = new EnumMap<>(Shape.Kind.class);
     for (Shape shape : Shape.ALL) {
-      Searcher.Result result = searcher.run(shape, judged);
-      results.put(shape, result);
+      Searcher.Result result = Objects.requireNonNull(results.get(shape));
       print(
           shape,
           result,
@@ -164,6 +171,26 @@ public final class RetrievalCommand implements Callable<Integer> {
                   _ -> result.medianMillis()));
     }
     return results;
+  }
+
+  /** The median of each shape. The shapes take turns, so that a slow minute affects all. */
+  private static Map<Shape, Searcher.Result> passes(Searcher searcher, boolean judged)
+      throws SQLException {
+    Map<Shape, List<Searcher.Result>> all = new HashMap<>();
+    for (int pass = 0; pass < PASSES; pass++) {
+      for (Shape shape : Shape.ALL) {
+        all.computeIfAbsent(shape, _ -> new ArrayList<>()).add(searcher.run(shape, judged));
+      }
+    }
+    return all.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> median(entry.getValue())));
+  }
+
+  private static Searcher.Result median(List<Searcher.Result> results) {
+    return results.stream()
+        .sorted(Comparator.comparingDouble(Searcher.Result::medianMillis))
+        .toList()
+        .get(results.size() / 2);
   }
 
   private void besideWriter(DatabaseServer server, Searcher searcher) throws Exception {
@@ -213,6 +240,7 @@ public final class RetrievalCommand implements Callable<Integer> {
           searcher.execute("SET hnsw.ef_search = " + widths.next());
           theirs = searcher.run(shape, true);
         } while (widths.hasNext() && theirs.recall() < Math.min(TARGET_RECALL, ours.recall()));
+        theirs = median(List.of(theirs, searcher.run(shape, true), searcher.run(shape, true)));
         print(shape, theirs, ours.medianMillis() / theirs.medianMillis());
         logRatios.accept(Math.log(ours.medianMillis() / theirs.medianMillis()));
       }

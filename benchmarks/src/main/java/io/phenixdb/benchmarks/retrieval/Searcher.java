@@ -15,14 +15,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Runs the shapes on one connection, with another query and filter value on each call. */
-record Searcher(Connection connection, Corpus corpus, Duration budget) {
+record Searcher(Connection connection, Corpus corpus, Duration budget, AtomicInteger runs) {
   private static final Pattern PARAMETER = Pattern.compile(":(q|words|value)\\b");
   private static final int MIN_CALLS = 3;
-  private static final int MAX_CALLS = 500;
+
+  /** A multiple of the number of values of each filter, so that all runs select the same rows. */
+  private static final int MAX_CALLS = 1_000;
 
   /**
    * What a shape has achieved.
@@ -39,6 +42,7 @@ record Searcher(Connection connection, Corpus corpus, Duration budget) {
     GeneratedTexts questions = new GeneratedTexts(-1, false);
     List<Long> nanos = new ArrayList<>();
     List<Set<Integer>> answers = new ArrayList<>();
+    int firstCall = MAX_CALLS * runs.getAndIncrement();
     long end = System.nanoTime() + budget.toNanos();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int call = 0;
@@ -51,7 +55,7 @@ record Searcher(Connection connection, Corpus corpus, Duration budget) {
                 ":words",
                 questions.question(),
                 ":value",
-                shape.value().apply(call));
+                shape.value().apply(firstCall + call));
         for (int i = 0; i < parameters.size(); i++) {
           Object value = values.get(parameters.get(i));
           statement.setObject(

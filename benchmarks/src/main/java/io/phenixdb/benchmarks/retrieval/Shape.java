@@ -10,7 +10,8 @@ import java.util.function.IntFunction;
  *
  * @param sql has {@code :q} for the query vector, {@code :words} for a question and {@code :value}
  *     for the filter's value
- * @param value gives the filter's value for the number of a call
+ * @param value gives the filter's value for the number of a call. A filter on a column of the
+ *     chunks takes the remainder itself, so that no cache of filters sees a value twice.
  */
 record Shape(String name, String sql, IntFunction<Object> value, Filter filter, Kind kind) {
   static final int ROWS = 10;
@@ -61,13 +62,13 @@ record Shape(String name, String sql, IntFunction<Object> value, Filter filter, 
           of("second sort key", "SELECT id FROM chunk ORDER BY e <=> :q, id LIMIT 10", Kind.CHUNKS),
           of(
               "tenant, 1 of 500",
-              "SELECT id FROM chunk c WHERE tenant = :value" + NEAREST,
-              call -> call % Corpus.TENANTS,
+              "SELECT id FROM chunk c WHERE tenant = :value % " + Corpus.TENANTS + NEAREST,
+              call -> call,
               TENANT),
           of(
               "filter, correlated",
-              "SELECT id FROM chunk c WHERE topic = :value" + NEAREST,
-              call -> call % Corpus.TOPICS,
+              "SELECT id FROM chunk c WHERE topic = :value % " + Corpus.TOPICS + NEAREST,
+              call -> call,
               TOPIC),
           of(
               "threshold",

@@ -4,6 +4,9 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.adaptive.GuardOperator;
 import io.phenixdb.executor.operator.adaptive.IncrementalTopNOperator;
 import io.phenixdb.executor.operator.adaptive.ParameterizedJoinOperator;
+import io.phenixdb.executor.operator.adaptive.SearchJoins;
+import io.phenixdb.executor.operator.search.FilterSelectivity;
+import io.phenixdb.executor.operator.search.RowFinder;
 import io.phenixdb.executor.operator.sort.RowComparator;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -44,13 +47,22 @@ record AdaptiveCompiler(PlanCompiler plans, ExpressionCompiler expressions) {
     for (SortKey key : top.keys().subList(0, top.prefix().keyCount())) {
       keys.add(new SortKey(width + keys.size(), key.descending(), key.nullsFirst()));
     }
-    PhysicalPlan candidates = source.candidates();
+
     return new IncrementalTopNOperator.Source(
         source,
         plans.operator(source.rows()),
-        candidates == null ? null : plans.operator(candidates),
+        source.joins() instanceof AdaptivePlan.Joins joins ? filter(joins) : null,
         types,
         width,
         new RowComparator(keys, types));
+  }
+
+  private SearchJoins filter(AdaptivePlan.Joins joins) {
+    return new SearchJoins(
+        joins,
+        RowFinder.of(
+            joins.candidates(), joins.candidatesCost(), plans::operator, expressions::compile),
+        joins.probe() instanceof PhysicalPlan probe ? plans.operator(probe) : null,
+        new FilterSelectivity());
   }
 }

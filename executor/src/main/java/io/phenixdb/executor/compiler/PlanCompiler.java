@@ -41,6 +41,7 @@ import io.phenixdb.executor.operator.scan.KeyLookupOperator;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.executor.operator.scan.SystemScanOperator;
 import io.phenixdb.executor.operator.search.RecentFilters;
+import io.phenixdb.executor.operator.search.RowFinder;
 import io.phenixdb.executor.operator.search.SearchFilter;
 import io.phenixdb.executor.operator.shard.ShardGatherOperator;
 import io.phenixdb.executor.operator.sort.SortOperator;
@@ -451,7 +452,7 @@ public final class PlanCompiler implements PlanRunner {
         search,
         expressions::compile,
         ranges(search.filterAccess().ranges(), expressions),
-        lookup == null ? null : operator(lookup),
+        lookup == null ? null : RowFinder.of(lookup, 0, this::operator, expressions::compile),
         recentFilters);
   }
 

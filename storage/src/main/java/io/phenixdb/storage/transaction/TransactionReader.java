@@ -10,6 +10,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.read.RemoteUse;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -363,6 +364,19 @@ final class TransactionReader implements TableReader, LongPredicate {
       probes = new IdentityHashMap<>(0);
     }
     return probes.computeIfAbsent(index, lookup -> new KeyProbe(new IndexColumns(table, lookup)));
+  }
+
+  @Override
+  public void collectEntries(LookupIndex index, Batch keyRows, int row, RowIdSet rows) {
+    if (index instanceof EdgeEnd || own() != null) {
+      TableReader.super.collectEntries(index, keyRows, row, rows);
+      return;
+    }
+    transaction.checkActive();
+    transaction.snapshot().requireReadable(table);
+    if (committedIndex(probe(index)) instanceof KeyIndex committed) {
+      committed.forEach(columns(keyRows), row, encoder, rows::add);
+    }
   }
 
   @Override

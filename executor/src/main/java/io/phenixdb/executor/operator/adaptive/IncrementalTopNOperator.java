@@ -42,9 +42,6 @@ public record IncrementalTopNOperator(
   private static final double MIN_GROWTH = 2;
   private static final double MAX_GROWTH = 8;
 
-  /** A search that needs fewer rows for each result row is not worth confining. */
-  private static final double CHEAP_SEARCH = 12;
-
   /**
    * A compiled source.
    *
@@ -53,7 +50,7 @@ public record IncrementalTopNOperator(
   public record Source(
       AdaptivePlan.OrderedSource plan,
       Operator rows,
-      @Nullable Operator candidates,
+      @Nullable SearchJoins joins,
       List<DataType> types,
       int width,
       RowComparator order) {}
@@ -89,8 +86,7 @@ public record IncrementalTopNOperator(
     double least = wanted + (prefix.needsTies() ? 2.0 : 0);
     double goal = prefix.selectivity() == 1 ? least : least * MARGIN / prefix.selectivity();
     while (true) {
-      if (goal > least * CHEAP_SEARCH
-          && confine(runs, goal > prefix.maxRows() ? Double.POSITIVE_INFINITY : goal)) {
+      if (confine(runs, goal > prefix.maxRows() ? Double.POSITIVE_INFINITY : goal, least)) {
         goal = least;
       }
       if (goal > prefix.maxRows()) {
@@ -114,10 +110,10 @@ public record IncrementalTopNOperator(
     }
   }
 
-  private static boolean confine(List<SourceRun> runs, double goal) {
+  private static boolean confine(List<SourceRun> runs, double goal, double wanted) {
     boolean any = false;
     for (SourceRun run : runs) {
-      any |= run.confine(goal);
+      any |= run.confine(goal, wanted);
     }
     return any;
   }

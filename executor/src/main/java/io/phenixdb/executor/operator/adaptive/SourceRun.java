@@ -1,25 +1,25 @@
 package io.phenixdb.executor.operator.adaptive;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Gather;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.MaterializedRows;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowGoal;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.engine.read.RowIdSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One ordered source during one run of a top-N. Confined to one thread. */
 final class SourceRun implements AutoCloseable {
+  // The rows that a search must need for each result row before it applies its joins.
+  private static final double WORTH_PROBES = 5;
+  private static final double WORTH_CANDIDATES = 12;
+
   private final IncrementalTopNOperator.Source source;
   private final ExecutionContext context;
-  private @Nullable RowIdSet candidates;
+  private RowGoal series = new RowGoal(null);
   private MaterializedRows rows;
   private @Nullable Batch last;
   private boolean exhausted;
@@ -35,26 +35,23 @@ final class SourceRun implements AutoCloseable {
     return source.plan().name();
   }
 
-  /** Confines a search to its candidates if that is cheaper than a goal, and says if it has now. */
-  boolean confine(double goal) {
-    Operator finder = source.candidates();
-    if (finder == null
-        || candidates != null
+  /**
+   * Lets a search apply the joins above it if that is cheaper than a goal, and says if it does so
+   * from now on.
+   *
+   * @param wanted the goal with those joins
+   */
+  boolean confine(double goal, double wanted) {
+    if (!(source.joins() instanceof SearchJoins joins)
+        || series.joins() != null
         || exhausted
-        || goal < source.plan().candidatesFrom()) {
+        || goal
+            <= (joins.probe() != null
+                ? wanted * WORTH_PROBES
+                : Math.max(wanted * WORTH_CANDIDATES, joins.plan().candidatesFrom()))) {
       return false;
     }
-    RowIdSet found = new RowIdSet();
-    try (BatchCursor cursor = Gather.open(finder, context)) {
-      while (cursor.next() instanceof Batch batch) {
-        context.checkCancelled();
-        LongColumn ids = (LongColumn) batch.column(0);
-        for (int i = 0; i < batch.size(); i++) {
-          found.add(ids.get(i));
-        }
-      }
-    }
-    candidates = found;
+    series = new RowGoal(joins.open(context));
     return true;
   }
 
@@ -65,7 +62,7 @@ final class SourceRun implements AutoCloseable {
     }
     rows.close();
     rows = new MaterializedRows(source, source.types(), context);
-    try (BatchCursor cursor = source.rows().open(context.nested(new RowGoal(goal, candidates)))) {
+    try (BatchCursor cursor = source.rows().open(context.nested(series.withRows(goal)))) {
       while (cursor.next() instanceof Batch batch) {
         context.checkCancelled();
         if (batch.size() > 0) {

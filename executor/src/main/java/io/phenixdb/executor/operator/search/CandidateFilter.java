@@ -2,7 +2,7 @@ package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowGoal;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.executor.operator.scan.TierFilter;
 import io.phenixdb.executor.operator.search.FilterIdentity.Asked;
@@ -20,7 +20,10 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.vector.BatchFilter;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,9 @@ public final class CandidateFilter {
   /** The rows that pass, once they were wanted; not where they depend on the input row. */
   private @Nullable RowIdSet shared;
 
+  /** Includes the rows that pass, if an index or a dictionary has given such a set. */
+  private @Nullable RowIdSet superset;
+
   /**
    * The candidates of one run.
    *
@@ -78,29 +84,110 @@ public final class CandidateFilter {
     this.allTiers = TierFilter.all(plan.tiers());
     FilterIdentity identity = filter.identity();
     this.asked = identity == null || !allTiers ? null : identity.asked(context);
-    if (plan.limit() instanceof Expression.Parameter limit
-        && limit.index() == Expression.Parameter.ROW_GOAL) {
-      shared = context.rowGoal().candidates();
-    }
+  }
+
+  RowGoal.@Nullable Joins joins() {
+    return RowGoal.of(plan, context) instanceof RowGoal goal ? goal.joins() : null;
+  }
+
+  boolean passesAll() {
+    return filter.condition() == null && allTiers;
+  }
+
+  boolean hasAllTiers() {
+    return allTiers;
+  }
+
+  boolean hasFinder() {
+    return filter.lookup() != null;
+  }
+
+  long tableRows() {
+    return table().estimatedRows();
   }
 
   /**
    * Whether the filter had better be asked about the rows that a search comes across: it is not
    * known which rows pass, and to find out does not pay yet.
    */
-  public boolean areAsked() {
-    if (filter.condition() == null || shared != null || !allTiers) {
+  boolean areAsked() {
+    if (filter.condition() == null
+        || shared != null
+        || superset != null
+        || comesOften
+        || !allTiers) {
       return false;
     }
     if (asked != null && known(asked) != null) {
       return false;
     }
-    shared = filter.share().get() <= SELECTIVE ? byMembers(false) : null;
-    if (shared != null || asked == null) {
-      return shared == null;
+    superset = filter.share().get() <= SELECTIVE ? byMembers(false) : null;
+    if (superset != null && Objects.requireNonNull(filter.members()).rest() == null) {
+      shared = superset;
+    }
+    if (superset != null || asked == null) {
+      return superset == null;
     }
     comesOften = filter.recent().comesOften(asked, table().estimatedRows());
     return !comesOften;
+  }
+
+  /** A set that includes the rows that pass, if one is known or cheap to find. Else null. */
+  @Nullable RowIdSet superset() {
+    if (filter.condition() == null || !allTiers || condition.perInputRow()) {
+      return null;
+    }
+    if (shared != null || comesOften || (asked != null && known(asked) != null)) {
+      return rowIds(null, 0);
+    }
+    if (superset == null && filter.lookup() instanceof RowFinder finder && !finder.isExact()) {
+      superset = found(finder);
+    }
+    return superset;
+  }
+
+  /** Whether all visible rows of a {@link #superset} pass. */
+  boolean isExactly(RowIdSet rows) {
+    return rows.equals(shared);
+  }
+
+  /** Those of some rows that pass. */
+  RowIdSet among(RowIdSet rows) {
+    if (passesAll()) {
+      return rows;
+    }
+    return shared == null && areFew((double) rows.size() / Math.max(1, tableRows()))
+        ? tested(rows)
+        : rows.intersection(Objects.requireNonNull(rowIds(null, 0)));
+  }
+
+  private boolean areFew(double share) {
+    return share <= (comparesNumbers() ? FEW_OF_NUMBERS : FEW);
+  }
+
+  private RowIdSet tested(RowIdSet rows) {
+    TableReader table = table();
+    CandidateRows test = asked(null, 0);
+    RowIdSet passing = new RowIdSet();
+    long[] visible = Arrays.stream(rows.toArray()).filter(table::visible).toArray();
+    for (int from = 0; from < visible.length; from += Batch.TARGET_ROWS) {
+      context.checkCancelled();
+      long[] some =
+          Arrays.copyOfRange(visible, from, Math.min(visible.length, from + Batch.TARGET_ROWS));
+      int[] positions = new int[some.length];
+      int count =
+          test.accepted(some, TierFilter.keep(table, plan.tiers(), some, some.length), positions);
+      Arrays.stream(positions, 0, count).forEach(position -> passing.add(some[position]));
+    }
+    return passing;
+  }
+
+  /** See {@link BatchFilter#budget}. */
+  private long budget(long tableRows) {
+    if (filter.lookup() instanceof RowFinder finder && !(finder.isExact() && comparesNumbers())) {
+      return finder.budget(tableRows);
+    }
+    return comparesNumbers() ? 100 + tableRows / 10_000 : BatchFilter.budgetOfScan(tableRows);
   }
 
   /** Whether a scan evaluates the filter with SIMD comparisons. */
@@ -113,7 +200,7 @@ public final class CandidateFilter {
   }
 
   /** The share of rows that passed when this was last known. */
-  public FilterSelectivity passingShare() {
+  FilterSelectivity passingShare() {
     return filter.share();
   }
 
@@ -127,18 +214,14 @@ public final class CandidateFilter {
         input,
         inputRow,
         filter.share().get(),
-        comparesNumbers()
-            ? CandidateRows.Alternative.SCAN_OF_NUMBERS
-            : filter.lookup() != null
-                ? CandidateRows.Alternative.INDEX
-                : CandidateRows.Alternative.SCAN,
+        this::budget,
         context.statistics(plan));
   }
 
   /** The ids of the candidates for an input row, or null when every row of the table is one. */
   public @Nullable RowIdSet rowIds(@Nullable Batch input, int inputRow) {
-    if (filter.condition() == null && allTiers) {
-      return shared;
+    if (passesAll()) {
+      return null;
     }
     if (condition.perInputRow()) {
       RowIdSet rows = new RowIdSet();
@@ -155,12 +238,11 @@ public final class CandidateFilter {
 
   private RowIdSet passing() {
     Passing known = asked == null ? null : known(asked);
-    Operator lookup = filter.lookup();
     if (known == null
-        && lookup != null
+        && filter.lookup() instanceof RowFinder finder
         && !comesOften
-        && filter.share().get() <= (comparesNumbers() ? FEW_OF_NUMBERS : FEW)) {
-      return lookedUp(lookup);
+        && areFew(filter.share().get())) {
+      return finder.isExact() ? found(finder) : tested(found(finder));
     }
     if (known == null && byMembers(true) instanceof RowIdSet rows) {
       return rows;
@@ -181,7 +263,8 @@ public final class CandidateFilter {
   /**
    * The rows that pass, found by a dictionary of JSON members; or null.
    *
-   * @param beforeScan whether the table would be scanned otherwise, so that building one is free
+   * @param beforeScan whether the table would be scanned otherwise, so that building one is free.
+   *     If not, the conditions on other columns are left out.
    */
   private @Nullable RowIdSet byMembers(boolean beforeScan) {
     MemberFilter members = filter.members();
@@ -200,7 +283,7 @@ public final class CandidateFilter {
       dictionary = dictionary == null ? new MemberDictionary(key) : dictionary;
       filter.recent().put(key, dictionary);
       dictionary.catchUp(table(), context.statistics(plan), context);
-      return byMembers(members, dictionary);
+      return byMembers(members, dictionary, beforeScan);
     } catch (DatabaseException e) {
       if (!e.state().isDataException()) {
         throw e;
@@ -209,13 +292,14 @@ public final class CandidateFilter {
     }
   }
 
-  private @Nullable RowIdSet byMembers(MemberFilter members, MemberDictionary dictionary) {
+  private @Nullable RowIdSet byMembers(
+      MemberFilter members, MemberDictionary dictionary, boolean exactly) {
     long covered = dictionary.coveredBelow(table());
     RowIdSet rows = covered == 0 ? null : members.rows(dictionary, context);
     if (rows == null) {
       return null;
     }
-    if (members.rest() != null) {
+    if (exactly && members.rest() != null) {
       int[] columns = scannedColumns();
       columns[members.position()] = ScanRequest.ROW_ID; // The documents need not be read.
       RowIdSet others = new RowIdSet();
@@ -251,16 +335,8 @@ public final class CandidateFilter {
     return context.transaction().read(plan.table());
   }
 
-  private RowIdSet lookedUp(Operator lookup) {
-    RowIdSet rows = new RowIdSet();
-    try (BatchCursor cursor = lookup.open(context)) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        LongColumn ids = (LongColumn) batch.column(0);
-        for (int i = 0; i < ids.size(); i++) {
-          rows.add(ids.get(i));
-        }
-      }
-    }
+  private RowIdSet found(RowFinder finder) {
+    RowIdSet rows = finder.find(context);
     filter.share().observe(rows.size(), table().estimatedRows());
     return rows;
   }

@@ -4,16 +4,11 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.vector.BatchFilter;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The filter of a search for one input row, asked about candidates: their columns are fetched. */
 public final class CandidateRows implements BatchFilter {
-  /** How all rows that pass would be found. */
-  enum Alternative {
-    SCAN_OF_NUMBERS,
-    INDEX,
-    SCAN
-  }
 
   private final TableReader table;
   private final int[] columns;
@@ -21,7 +16,7 @@ public final class CandidateRows implements BatchFilter {
   private final @Nullable Batch input;
   private final int inputRow;
   private final double share;
-  private final Alternative alternative;
+  private final LongUnaryOperator budget;
   private final ScanStatistics statistics;
   private long asked;
   private long passed;
@@ -31,6 +26,7 @@ public final class CandidateRows implements BatchFilter {
    *
    * @param columns that the condition reads
    * @param share of the rows that passed when this was last known
+   * @param budget see {@link #budget}
    */
   CandidateRows(
       TableReader table,
@@ -39,7 +35,7 @@ public final class CandidateRows implements BatchFilter {
       @Nullable Batch input,
       int inputRow,
       double share,
-      Alternative alternative,
+      LongUnaryOperator budget,
       ScanStatistics statistics) {
     this.table = table;
     this.columns = columns;
@@ -47,7 +43,7 @@ public final class CandidateRows implements BatchFilter {
     this.input = input;
     this.inputRow = inputRow;
     this.share = share;
-    this.alternative = alternative;
+    this.budget = budget;
     this.statistics = statistics;
   }
 
@@ -87,10 +83,6 @@ public final class CandidateRows implements BatchFilter {
 
   @Override
   public long budget(long tableRows) {
-    return switch (alternative) {
-      case SCAN_OF_NUMBERS -> 100 + tableRows / 10_000;
-      case INDEX -> 100 + (long) Math.sqrt(tableRows);
-      case SCAN -> BatchFilter.super.budget(tableRows);
-    };
+    return budget.applyAsLong(tableRows);
   }
 }

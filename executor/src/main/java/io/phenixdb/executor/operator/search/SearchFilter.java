@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param condition over input columns then filter columns, or null when every row passes
  * @param ranges bounds that it implies, for skipping blocks
- * @param lookup returns the ids of the rows that pass, or null when no key or index fits
+ * @param lookup finds the rows that pass, or null when no key or index fits
  * @param identity under which others ask the same, or null when each run may ask something else
  * @param members its conditions on members of a JSON column, or null
  * @param share of the rows that passed last
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record SearchFilter(
     @Nullable Evaluator condition,
     List<SegmentScanOperator.Range> ranges,
-    @Nullable Operator lookup,
+    @Nullable RowFinder lookup,
     @Nullable FilterIdentity identity,
     @Nullable MemberFilter members,
     FilterSelectivity share,
@@ -35,7 +34,7 @@ public record SearchFilter(
       PhysicalPlan.FilteredSearch plan,
       Function<Expression, Evaluator> compiler,
       List<SegmentScanOperator.Range> ranges,
-      @Nullable Operator lookup,
+      @Nullable RowFinder lookup,
       RecentFilters recent) {
     Expression condition = plan.filter();
     return new SearchFilter(

@@ -7,7 +7,7 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowCount;
 import io.phenixdb.executor.operator.scan.TierFilter;
 import io.phenixdb.executor.operator.search.CandidateFilter;
-import io.phenixdb.executor.operator.search.CandidateRows;
+import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.executor.operator.search.SearchFilter;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -19,18 +19,15 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.postings.TextMatches;
+import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Search by words: the rows that match, all of them or the best.
- *
- * <p>A filter that accepts many rows is asked about those alone that match best. Where it accepts
- * few, all rows that it accepts are found first, and the best of them are taken.
- */
+/** Search by words: the rows that match, all of them or the best. */
 public final class TextSearchOperator implements Operator {
   private final PhysicalPlan.TextSearch plan;
   private final Evaluator query;
@@ -84,12 +81,14 @@ public final class TextSearchOperator implements Operator {
     if (most == 0) {
       return Cursors.empty();
     }
-    TextMatches best = best(index, prepared, most, candidates);
+    FilteredRanking ranking = new FilteredRanking(new Scores(index, prepared), candidates, null, 0);
+    VectorMatches found = ranking.best(most);
+    TextMatches best = new TextMatches(found.rowIds(), found.distances(), found.count());
     return new MatchCursor(
         plan,
         plan.matchesOnly() || best.count() >= most
             ? best
-            : new UnmatchedRows(table, candidates, context.statistics(plan)).added(best, most),
+            : new UnmatchedRows(table, ranking, context.statistics(plan)).added(best, most),
         null,
         context);
   }
@@ -103,18 +102,24 @@ public final class TextSearchOperator implements Operator {
         StandardCharsets.UTF_8);
   }
 
-  private static TextMatches best(
-      TextReader index, TextReader.Prepared query, int most, CandidateFilter candidates) {
-    if (candidates.areAsked()) {
-      CandidateRows asked = candidates.asked(null, 0);
-      TextMatches found = index.bestAsking(query, most, asked);
-      candidates.passingShare().observe(asked.passed(), asked.asked());
-      if (found != null) {
-        return found;
-      }
+  /** Gives scores in the place of distances. */
+  private record Scores(TextReader index, TextReader.Prepared query)
+      implements FilteredRanking.Index {
+    @Override
+    public VectorMatches best(int count, @Nullable RowIdSet rows) {
+      return ranked(index.best(query, count, rows));
     }
-    RowIdSet rows = candidates.rowIds(null, 0);
-    return index.best(query, most, rows);
+
+    @Override
+    public @Nullable VectorMatches bestPassing(int count, BatchFilter test) {
+      return index.bestAsking(query, count, test) instanceof TextMatches found
+          ? ranked(found)
+          : null;
+    }
+
+    private static VectorMatches ranked(TextMatches found) {
+      return new VectorMatches(found.rowIds(), found.scores(), found.count(), 0, 0);
+    }
   }
 
   private TextMatches inTiers(TextMatches matches, TableReader table) {

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator.text;
 
-import io.phenixdb.executor.operator.search.CandidateFilter;
+import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param candidates the rows that count
  */
-record UnmatchedRows(TableReader table, CandidateFilter candidates, ScanStatistics statistics) {
+record UnmatchedRows(TableReader table, FilteredRanking candidates, ScanStatistics statistics) {
 
   /** All rows that match, with others of the score 0 until there are enough. */
   TextMatches added(TextMatches matches, int wanted) {
@@ -25,7 +25,7 @@ record UnmatchedRows(TableReader table, CandidateFilter candidates, ScanStatisti
     for (int i = 0; i < matches.count(); i++) {
       matching.add(matches.rowIds()[i]);
     }
-    @Nullable RowIdSet accepted = candidates.rowIds(null, 0);
+    @Nullable RowIdSet accepted = candidates.rows();
     long[] rowIds = Arrays.copyOf(matches.rowIds(), Math.max(16, matches.count()));
     int count = matches.count();
     ScanRequest request = ScanRequest.of(new int[] {ScanRequest.ROW_ID});

@@ -3,7 +3,7 @@ package io.phenixdb.executor.operator.vector;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.executor.operator.search.CandidateFilter;
-import io.phenixdb.executor.operator.search.CandidateRows;
+import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -12,18 +12,13 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.Distances;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Searches with a vector index; rows at a radius are verified with their exact distance.
- *
- * <p>A filter that accepts many rows is asked about those alone that the search comes across: that
- * costs little and no scan of the table. Where it accepts few, all rows that it accepts are found
- * first, and the index is searched within them.
- */
+/** Searches with a vector index; rows at a radius are verified with their exact distance. */
 final class IndexMatcher implements VectorMatcher {
   private final PhysicalPlan.VectorSearch plan;
   private final SearchBounds bounds;
@@ -60,39 +55,38 @@ final class IndexMatcher implements VectorMatcher {
     if (bounds.count() == 0 || Double.isNaN(bounds.radius())) {
       return new long[0];
     }
-    VectorMatches matches = nearest(input, row, query, bounds.count());
+    VectorMatches matches =
+        bounds.count() >= Integer.MAX_VALUE - 8
+            ? counted(index.within(query, bounds.radius(), candidates.rowIds(input, row)))
+            : ranking(input, row, query).best(bounds.count());
     long[] rowIds = Arrays.copyOf(matches.rowIds(), matches.count());
     return bounds.limitsDistance() ? verified(rowIds, query) : rowIds;
   }
 
-  /** The nearest rows that pass the filter for an input row. */
-  VectorMatches nearest(Batch input, int row, float[] query, int count) {
-    boolean all = count >= Integer.MAX_VALUE - 8;
-    VectorMatches matches =
-        !all && candidates.areAsked() ? nearestAsking(input, row, query, count) : null;
-    if (matches == null) {
-      RowIdSet filter = candidates.rowIds(input, row);
-      matches =
-          all
-              ? index.within(query, bounds.radius(), filter)
-              : index.nearest(query, count, plan.accuracyPercent(), filter);
-    }
-    count(matches);
-    return matches;
+  /** The rows that pass the filter for an input row, nearest first. */
+  FilteredRanking ranking(Batch input, int row, float[] query) {
+    FilteredRanking.Index nearest =
+        new FilteredRanking.Index() {
+          @Override
+          public VectorMatches best(int count, @Nullable RowIdSet rows) {
+            return counted(index.nearest(query, count, plan.accuracyPercent(), rows));
+          }
+
+          @Override
+          public @Nullable VectorMatches bestPassing(int count, BatchFilter test) {
+            return index.nearestAsking(query, count, plan.accuracyPercent(), test)
+                    instanceof VectorMatches found
+                ? counted(found)
+                : null;
+          }
+        };
+    return new FilteredRanking(nearest, candidates, input, row);
   }
 
-  private void count(VectorMatches matches) {
-    OperatorProfile profile = context.profile(plan);
-    if (profile != null) {
+  private VectorMatches counted(VectorMatches matches) {
+    if (context.profile(plan) instanceof OperatorProfile profile) {
       profile.addVectors(matches.vectorsScanned(), matches.vectorsRanked());
     }
-  }
-
-  /** The nearest rows that pass the filter, or null when too few near the query do. */
-  private @Nullable VectorMatches nearestAsking(Batch input, int row, float[] query, int count) {
-    CandidateRows filter = candidates.asked(input, row);
-    VectorMatches matches = index.nearestAsking(query, count, plan.accuracyPercent(), filter);
-    candidates.passingShare().observe(filter.passed(), filter.asked());
     return matches;
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.executor.operator.vector;
 
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.RowGoal;
+import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -14,6 +16,7 @@ import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The nearest rows to one query, with their distances as the last column. */
@@ -38,7 +41,8 @@ final class RankedCursor implements BatchCursor {
     this.nearest =
         query.isNull(0) || before.length == count
             ? new VectorMatches(new long[0], new double[0], 0, 0, 0)
-            : index.nearest(Evaluator.ONE_ROW, 0, query.get(0), count - before.length);
+            : ranking(index, query, RowGoal.of(plan, nulls.context()), plan)
+                .best(count - before.length);
     long[] after =
         nulls.find(Evaluator.ONE_ROW, 0, query.isNull(0), nullsFirst ? 0 : count - nearest.count());
     long[] rowIds =
@@ -49,6 +53,13 @@ final class RankedCursor implements BatchCursor {
             ? Collections.emptyIterator()
             : table.batches(rowIds, rowIds.length, columns, statistics).iterator();
     this.position = -before.length;
+  }
+
+  /** The rounds of a top-N share one ranking, so each resumes the search. */
+  private static FilteredRanking ranking(
+      IndexMatcher index, VectorColumn query, @Nullable RowGoal goal, PhysicalPlan plan) {
+    Supplier<FilteredRanking> begun = () -> index.ranking(Evaluator.ONE_ROW, 0, query.get(0));
+    return goal == null ? begun.get() : goal.kept(plan, begun);
   }
 
   @Override

@@ -9,9 +9,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -117,9 +119,16 @@ public final class TestPostgres implements AutoCloseable {
     }
   }
 
-  /** Starts a server with PostgreSQL's default settings, for benchmarks. */
-  public static TestPostgres startWithDefaults() throws IOException, InterruptedException {
-    return start(defaultBin(), List.of(), "");
+  /**
+   * Starts a server with PostgreSQL's default settings except some {@code name=value}, for
+   * benchmarks.
+   */
+  public static TestPostgres startWithDefaults(String... except)
+      throws IOException, InterruptedException {
+    return start(
+        defaultBin(),
+        List.of(),
+        Arrays.stream(except).map(setting -> "-c " + setting).collect(Collectors.joining(" ")));
   }
 
   public int port() {

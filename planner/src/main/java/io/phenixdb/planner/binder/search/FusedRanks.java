@@ -20,6 +20,7 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceOperator;
 import io.phenixdb.planner.binder.macro.NamedArguments;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
@@ -100,8 +102,8 @@ final class FusedRanks {
   /**
    * The rows that are ranked.
    *
-   * @param from a table as it stands in FROM
-   * @param keys expressions that tell its rows apart
+   * @param from the FROM clause
+   * @param keys expressions that tell the rows of the ranked table apart
    */
   record Rows(SqlNode from, @Nullable SqlNode condition, List<SqlNode> keys) {}
 
@@ -130,14 +132,17 @@ final class FusedRanks {
 
   /** The first rows of a ranking. */
   private SqlNode best(SqlNode ranking, Rows rows) {
-    SqlNode all =
+    SelectBuilder all =
         select(aliased(rows.keys(), numbered("$key", rows.keys().size())))
             .item(ranking, "$value")
             .from(rows.from())
             .where(rows.condition())
-            .where(matches(ranking))
-            .build();
-    return ordered(all, order(ranking), candidates);
+            .where(matches(ranking));
+    // A join may repeat a row.
+    return ordered(
+        (rows.from() instanceof SqlJoin ? all.distinct() : all).build(),
+        order(ranking),
+        candidates);
   }
 
   private static SqlNode order(SqlNode ranking) {

@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -32,8 +34,8 @@ import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code HYBRID_RANK} in the select list or the order of a query over one table: the table is
- * joined with the {@link FusedRanks}, into which the condition goes. Used for one query.
+ * {@code HYBRID_RANK} in the select list or the order of a query: the ranked table is joined with
+ * the {@link FusedRanks}, into which the condition goes. Used for one query.
  *
  * <pre>{@code
  * SELECT t.*, HYBRID_RANK(a, b) FROM t WHERE p
@@ -101,38 +103,110 @@ public final class HybridRanks extends SqlShuttle {
 
   private void join(SqlSelect select, TableNames tables) {
     SqlNode from = select.getFrom();
-    SqlIdentifier name = from == null ? null : tableName(from);
-    TableDefinition table = name == null ? null : tables.table(name);
-    if (from == null || name == null || table == null) {
-      throw StatementErrors.unsupported(
-          calls.getFirst(),
-          "HYBRID_RANK ranks the rows of one table, which FROM names alone",
-          "rank in a subquery and join that, or choose the rows by WHERE id IN (...)");
-    }
-    String alias =
-        from.getKind() == SqlKind.AS
-            ? ((SqlIdentifier) ((SqlCall) from).operand(1)).getSimple()
-            : name.names.getLast();
-    List<SqlNode> keys = columns(alias, keyColumns(table));
-    FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);
+    List<SqlNode> items = from == null ? List.of() : items(from, false);
     SqlNode joined = from;
     for (int i = 0; i < calls.size(); i++) {
+      SqlCall call = calls.get(i);
+      SqlNode ranked = from == null ? null : rankedItem(call, from, tables);
+      TableDefinition table = ranked == null ? null : table(ranked, tables);
+      if (from == null || joined == null || ranked == null || table == null) {
+        throw StatementErrors.unsupported(
+            call,
+            "HYBRID_RANK ranks the rows of one table that FROM names, and not on the optional side of an outer join",
+            "rank in a subquery and join that");
+      }
+      List<SqlNode> keys = columns(alias(ranked), keyColumns(table));
+      FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);
       String fused = "$fused" + i;
       joined =
           SelectBuilder.joined(
               joined,
               JoinType.INNER,
-              as(new FusedRanks(calls.get(i)).query(rows), fused),
+              as(new FusedRanks(call).query(rows), fused),
               pairwise(Trees::equal, keys, columns(fused, numbered("$key", keys.size()))));
     }
+    expandStars(select, items);
     select.setFrom(joined);
-    select.setWhere(null);
-    select
-        .getSelectList()
-        .replaceAll(item ->
-            item instanceof SqlIdentifier all && all.isStar() && all.names.size() == 1
-                ? new SqlIdentifier(List.of(alias, ""), all.getParserPosition())
-                : item);
+    if (items.size() == 1) {
+      select.setWhere(null);
+    }
+  }
+
+  /** Keeps the columns of the fusion out of {@code *}. */
+  private static void expandStars(SqlSelect select, List<SqlNode> items) {
+    SqlNodeList expanded = new SqlNodeList(select.getSelectList().getParserPosition());
+    for (SqlNode value : select.getSelectList()) {
+      if (!(value instanceof SqlIdentifier all && all.isStar() && all.names.size() == 1)) {
+        expanded.add(value);
+      } else if (mergesColumns(select.getFrom())
+          || items.stream().anyMatch(item -> alias(item).isEmpty())) {
+        throw StatementErrors.unsupported(
+            all,
+            "beside HYBRID_RANK, * needs joins with ON and an alias for each subquery",
+            "list the columns");
+      } else {
+        items.forEach(item ->
+            expanded.add(new SqlIdentifier(List.of(alias(item), ""), all.getParserPosition())));
+      }
+    }
+    select.setSelectList(expanded);
+  }
+
+  private static boolean mergesColumns(@Nullable SqlNode from) {
+    return from instanceof SqlJoin join
+        && (join.isNatural()
+            || join.getConditionType() == JoinConditionType.USING
+            || mergesColumns(join.getLeft())
+            || mergesColumns(join.getRight()));
+  }
+
+  /**
+   * The tables and subqueries of a FROM clause, or only those that no outer join makes optional.
+   */
+  private static List<SqlNode> items(SqlNode from, boolean onlyRequired) {
+    if (!(from instanceof SqlJoin join)) {
+      return List.of(from);
+    }
+    List<SqlNode> items = new ArrayList<>();
+    if (!onlyRequired || !join.getJoinType().generatesNullsOnLeft()) {
+      items.addAll(items(join.getLeft(), onlyRequired));
+    }
+    if (!onlyRequired || !join.getJoinType().generatesNullsOnRight()) {
+      items.addAll(items(join.getRight(), onlyRequired));
+    }
+    return items;
+  }
+
+  /** The one table whose columns a call reads, or null. */
+  private static @Nullable SqlNode rankedItem(SqlCall call, SqlNode from, TableNames tables) {
+    if (!(from instanceof SqlJoin)) {
+      return from;
+    }
+    List<SqlIdentifier> names = Calls.outsideQueries(call, SqlIdentifier.class);
+    List<SqlNode> read =
+        items(from, false).stream()
+            .filter(item -> names.stream().anyMatch(name -> isColumnOf(item, name, tables)))
+            .toList();
+    return read.size() == 1 && items(from, true).containsAll(read) ? read.getFirst() : null;
+  }
+
+  private static boolean isColumnOf(SqlNode item, SqlIdentifier name, TableNames tables) {
+    return name.isSimple()
+        ? table(item, tables) instanceof TableDefinition table
+            && table.columns().stream()
+                .anyMatch(column -> column.name().equalsIgnoreCase(name.getSimple()))
+        : alias(item).equalsIgnoreCase(name.names.get(name.names.size() - 2));
+  }
+
+  private static @Nullable TableDefinition table(SqlNode item, TableNames tables) {
+    return tableName(item) instanceof SqlIdentifier name ? tables.table(name) : null;
+  }
+
+  /** Empty if it has no name. */
+  private static String alias(SqlNode item) {
+    return item.getKind() == SqlKind.AS
+        ? ((SqlIdentifier) ((SqlCall) item).operand(1)).getSimple()
+        : tableName(item) instanceof SqlIdentifier name ? name.names.getLast() : "";
   }
 
   private static @Nullable SqlIdentifier tableName(SqlNode from) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering.topn;
 
+import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -7,11 +8,14 @@ import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.rpi.RankedVectors;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.adapter.text.RankedTexts;
+import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -49,6 +53,10 @@ record SourcePlanner(
     List<SortKey> order,
     RelLowering lowering,
     Function<RelNode, PhysicalPlan> planning) {
+  /** A search probes its joins with about so many rows at a time. */
+  private static final double PROBED_ROWS = 64;
+
+  private static final double MAX_PROBE_COST = 200_000;
 
   /** The rank in the first key, over the source's table, if the best rows come first. Else null. */
   @Nullable Rank rank() {
@@ -132,8 +140,8 @@ record SourcePlanner(
         rows, Rewrites.substituted(field -> columns.get(read.indexOf(field))).apply(ranked), names);
   }
 
-  /** The ids of the rows that pass the joins above a search; null without either. */
-  @Nullable PhysicalPlan candidates() {
+  /** The joins above a search; null without either. */
+  AdaptivePlan.@Nullable Joins joins(PlanCost costs) {
     if (!(search() instanceof RankedRows search)
         || !Plans.has(source.joined(), Join.class)
         || Plans.has(source.joined(), Correlate.class)) {
@@ -146,11 +154,42 @@ record SourcePlanner(
             (table, _) ->
                 new SegmentScan(
                     table.getCluster(), search.unbounded().withColumn(ScanRequest.ROW_ID)));
-    return rows == null
-        ? null
-        : planning.apply(
-            QueryOptimizer.pruned(
-                Plans.project(
-                    rows, List.of(Plans.columns(rows).getLast()), List.of(HiddenColumns.ROW_ID))));
+    if (rows == null) {
+      return null;
+    }
+    RelNode ids =
+        QueryOptimizer.pruned(
+            Plans.project(
+                rows, List.of(Plans.columns(rows).getLast()), List.of(HiddenColumns.ROW_ID)));
+    PhysicalPlan candidates = planning.apply(ids);
+    double cost = costs.of(candidates);
+    List<Integer> probedColumns = new ArrayList<>();
+    // With shards, each probe would be a call back from the shard that searches.
+    PhysicalPlan probe =
+        lowering.context().catalog().sharding().hasShards() ? null : probe(ids, probedColumns);
+    return new AdaptivePlan.Joins(
+        search.unbounded().table(),
+        candidates,
+        cost,
+        (long) (cost / search.searchCost()),
+        probe != null && costs.of(probe) <= MAX_PROBE_COST ? probe : null,
+        probedColumns);
+  }
+
+  /** The plan of some row ids, with a working table in the place of their table, or null. */
+  private @Nullable PhysicalPlan probe(RelNode ids, List<Integer> probedColumns) {
+    OrderTrace trace = new OrderTrace(ids, List.of(new SortKey(0, false, false)));
+    OrderTrace.Source origin = trace.sources().getFirst();
+    if (trace.sources().size() > 1 || !(origin.table() instanceof RelNode table)) {
+      return null;
+    }
+    probedColumns.addAll(Objects.requireNonNull(AccessPath.of(table)).columns());
+    RelNode probed =
+        LoweredRel.workingTable(
+            table, AdaptivePlan.Joins.PROBED, lowering.columns(table.getRowType()), PROBED_ROWS);
+    return planning.apply(
+        trace.replaced(
+            List.of(
+                table.equals(origin.rel()) ? probed : Plans.withInput(origin.rel(), 0, probed))));
   }
 }

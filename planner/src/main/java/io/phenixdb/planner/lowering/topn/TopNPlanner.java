@@ -273,13 +273,8 @@ public final class TopNPlanner {
   }
 
   private AdaptivePlan.OrderedSource source(SourcePlanner source) {
-    PhysicalPlan candidates = source.candidates();
-    double from =
-        candidates == null
-            ? 0
-            : costs.of(candidates) / requireNonNull(source.search()).searchCost();
     return new AdaptivePlan.OrderedSource(
-        "$first" + ++sourceCount, source.rows(), candidates, (long) from);
+        "$first" + ++sourceCount, source.rows(), source.joins(costs));
   }
 
   private static double selectivity(OrderTrace trace, boolean searches) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.plan.physical;
 
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -81,7 +82,11 @@ public sealed interface AdaptivePlan extends PhysicalPlan {
     @Override
     public List<PhysicalPlan> fallbacks() {
       return Stream.concat(
-              sources.stream().flatMap(source -> Stream.ofNullable(source.candidates())),
+              sources.stream()
+                  .flatMap(source -> Stream.ofNullable(source.joins()))
+                  .flatMap(joins ->
+                      Stream.concat(
+                          Stream.of(joins.candidates()), Stream.ofNullable(joins.probe()))),
               Stream.of(fallback))
           .toList();
     }
@@ -93,12 +98,30 @@ public sealed interface AdaptivePlan extends PhysicalPlan {
    * @param name of the working table that holds its prefix
    * @param rows gives as many rows as {@link Expression.Parameter#ROW_GOAL} says, if it has them.
    *     The sort keys are its last columns.
-   * @param candidates gives the ids of the rows that pass the joins and filters above a search
+   * @param joins those above it, if it is a search
+   */
+  record OrderedSource(String name, PhysicalPlan rows, @Nullable Joins joins) {}
+
+  /**
+   * The joins and filters above a search of a table.
+   *
+   * @param candidates gives the ids of all rows that pass
    * @param candidatesFrom from this row goal on, finding the candidates is cheaper than searching
    *     without them
+   * @param probe gives the ids of the rows that pass among those of the working table {@link
+   *     #PROBED}; null if it would cost too much to run it repeatedly
+   * @param probedColumns the columns of the table that the working table has
    */
-  record OrderedSource(
-      String name, PhysicalPlan rows, @Nullable PhysicalPlan candidates, long candidatesFrom) {}
+  record Joins(
+      TableDefinition table,
+      PhysicalPlan candidates,
+      double candidatesCost,
+      long candidatesFrom,
+      @Nullable PhysicalPlan probe,
+      List<Integer> probedColumns) {
+    /** The name of a working table. */
+    public static final String PROBED = "$probed";
+  }
 
   /**
    * How a top-N reads its sources.

@@ -212,7 +212,7 @@ public final class RowIdSet implements RowFilter {
         long[] rowIds = new long[1 << PAGE_BITS];
         int count = 0;
         if (page < pages.length) {
-          count = addPage(page, rowIds);
+          count = addPage(page, rowIds, 0);
           page = nextPage(page + 1);
         } else if (!rest.hasNext()) {
           throw new NoSuchElementException();
@@ -236,9 +236,9 @@ public final class RowIdSet implements RowFilter {
     return pages.length;
   }
 
-  private int addPage(int page, long[] rowIds) {
+  private int addPage(int page, long[] rowIds, int from) {
     long[] words = pages[page];
-    int count = 0;
+    int count = from;
     for (int word = 0; words != null && word < PAGE_WORDS; word++) {
       for (long rest = words[word]; rest != 0; rest &= rest - 1) {
         rowIds[count++] =
@@ -251,8 +251,13 @@ public final class RowIdSet implements RowFilter {
   /** The row ids in ascending (unsigned) order. */
   public long[] toArray() {
     long[] rowIds = new long[Math.toIntExact(size())];
-    int[] count = new int[1];
-    forEach(rowId -> rowIds[count[0]++] = rowId);
+    int count = 0;
+    for (int page = 0; page < pages.length; page++) {
+      count = addPage(page, rowIds, count);
+    }
+    for (LongIterator rest = others.getLongIterator(); rest.hasNext(); ) {
+      rowIds[count++] = rest.next();
+    }
     return rowIds;
   }
 }

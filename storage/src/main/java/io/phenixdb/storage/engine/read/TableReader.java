@@ -59,6 +59,14 @@ public interface TableReader {
   long[] lookupAll(LookupIndex index, Batch keys, int row);
 
   /**
+   * Adds the rows of {@link #lookupAll} to a set. It may also add row versions that are not
+   * visible, which saves a cache miss for each row.
+   */
+  default void collectEntries(LookupIndex index, Batch keys, int row, RowIdSet rows) {
+    Arrays.stream(lookupAll(index, keys, row)).forEach(rows::add);
+  }
+
+  /**
    * Reads the ids of the visible rows in some ranges of an index, in the order of their keys. An
    * inverted index returns a row once for each of its terms in the ranges.
    *

@@ -116,4 +116,11 @@ final class CodeEstimator implements Estimator {
   public float between(int first, int second) {
     return held.estimate(first, second);
   }
+
+  /** The code of the query that it has taken. */
+  Codes queryCode() {
+    Codes code = new Codes(coordinates.length, 1);
+    code.encode(0, coordinates, squaredNormInside(), query.offset());
+    return code;
+  }
 }

@@ -17,7 +17,7 @@ final class Codes {
   static final double RELATIVE_ERROR = 0.11;
 
   /** The step of the best uniform quantizer with 16 levels, in standard deviations. */
-  private static final double STEP = 0.335;
+  static final double STEP = 0.335;
 
   private static final NibbleKernels KERNELS = NibbleKernels.best();
 
@@ -122,5 +122,25 @@ final class Codes {
     for (int i = 0; i < out.length; i++) {
       out[i] = query.unit() * Float.intBitsToFloat(ints[i * stride + SLOPE]) * scratch[i];
     }
+  }
+
+  /** The offset of the first code. */
+  float offset() {
+    return Float.intBitsToFloat(ints[OFFSET]);
+  }
+
+  /** The slope of the first code. */
+  float slope() {
+    return Float.intBitsToFloat(ints[SLOPE]);
+  }
+
+  /** One bit of each nibble in a block of the first code, in an order that all codes share. */
+  long bitPlane(int block, int bit) {
+    long plane = 0;
+    for (int i = 0; i < NibbleKernels.BLOCK_INTS; i++) {
+      long bits = ints[HEADER + block * NibbleKernels.BLOCK_INTS + i] >>> bit & 0x1111_1111;
+      plane |= bits << i / 4 * Integer.SIZE + i % 4;
+    }
+    return plane;
   }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * a search.
  */
 final class Graph {
+  /** The sketches take at most one part in so many of the heap. */
+  private static final int SKETCH_HEAP_SHARE = 16;
+
   private final VectorStore store;
   private final GraphOptions options;
   private final IndexSpace space;
@@ -28,6 +31,7 @@ final class Graph {
   private final @Nullable CodeSpace codeSpace;
 
   private final Records codes;
+  private final Sketches sketches;
   private final @Nullable CodeEstimator encoder;
   private final Object linking = new Object();
   private volatile Links links;
@@ -53,6 +57,12 @@ final class Graph {
     this.codeSpace = codeSpace;
     this.nodes = nodes;
     this.codes = new Records(codeSpace == null ? 0 : Codes.intsPerCode(codeSpace.codeLength()));
+    this.sketches =
+        new Sketches(
+            nodes,
+            codes,
+            codeSpace == null ? 0 : codeSpace.codeLength(),
+            Runtime.getRuntime().maxMemory() / SKETCH_HEAP_SHARE);
     this.encoder = codeSpace == null ? null : new CodeEstimator(space, codeSpace, codes);
     this.links = new Links(new Records(options.degree()), 0, new int[0]);
   }
@@ -71,6 +81,10 @@ final class Graph {
 
   Nodes nodes() {
     return nodes;
+  }
+
+  Sketches sketches() {
+    return sketches;
   }
 
   Links links() {
@@ -116,6 +130,7 @@ final class Graph {
 
   synchronized void remove(long rowId) {
     nodes.remove(rowId);
+    sketches.remove(rowId);
   }
 
   /** Applies the changes of the store of which the graph was not told. O(rows). */
@@ -166,7 +181,10 @@ final class Graph {
   }
 
   long heapBytes() {
-    return nodes.memoryBytes() + codes.heapBytes() + links.records.heapBytes();
+    return nodes.memoryBytes()
+        + codes.heapBytes()
+        + sketches.memoryBytes()
+        + links.records.heapBytes();
   }
 
   void dropLinks() {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.index.vector.RowRanker;
 import io.phenixdb.storage.index.vector.SearchCancellation;
 import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorStore;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class GraphSearch {
   private static final int TESTED = NodeKey.ACCEPTED | NodeKey.DONE;
   private static final int MAX_BATCH = 2048;
 
+  /** A scan begins with so many rows, by their sketches, for each place of its beam. */
+  private static final int FIRST_SKETCHED = 5;
+
   private final Graph graph;
   private final Nodes nodes;
   private final Estimator estimator;
@@ -37,6 +41,7 @@ final class GraphSearch {
   private final float[] pendingEstimates = new float[Long.SIZE];
 
   private @Nullable Object series;
+  private @Nullable SketchScan sketched;
   private boolean walking;
   private long estimatedBefore;
   private int width;
@@ -86,15 +91,47 @@ final class GraphSearch {
     }
   }
 
-  /** Begins a search among some rows, which estimates each and follows no links. */
-  void beginScan(SearchGoal goal, long[] rowIds) {
+  /** Begins a search among some rows, which follows no links. */
+  void beginScan(SearchGoal goal, long[] rowIds, double slack) {
     walking = false;
-    if (begin(goal, nodes.count(), 0)) {
-      for (long rowId : rowIds) {
-        walk.enter(nodes.find(rowId));
-      }
+    if (!begin(goal, nodes.count(), 0)) {
+      return;
+    }
+    if (rowIds.length >= SketchScan.MIN_ROWS
+        && graph.sketches().fit()
+        && estimator instanceof CodeEstimator codes) {
+      sketched =
+          new SketchScan(rowIds, graph.sketches().lowerBounds(codes.queryCode(), rowIds, slack));
+      sketched.take(sketched.boundOf(FIRST_SKETCHED * scanWidth(goal)), this::enterRow);
+    } else {
+      Arrays.stream(rowIds).forEach(this::enterRow);
       walk.sortEntered();
     }
+  }
+
+  private void enterRow(long rowId) {
+    walk.enter(nodes.find(rowId));
+  }
+
+  private static int scanWidth(SearchGoal goal) {
+    return (int)
+        Math.min(
+            NodeKey.MAX_NODES / FIRST_SKETCHED,
+            2L * (goal.nearest().limit() + (long) HeldBackQueries.K));
+  }
+
+  /**
+   * As {@link #collect} for a scan. The best rows so far decide which sketches can still matter.
+   */
+  boolean collectScanned(SearchGoal goal) {
+    boolean enough = collect(goal, Effort.PLAIN, scanWidth(goal), NodeKey.MAX_NODES);
+    if (sketched == null) {
+      return enough;
+    }
+    sketched.take(
+        enough && beam.size() >= width ? beam.estimate(beam.size() - 1) : Float.POSITIVE_INFINITY,
+        this::enterRow);
+    return collect(goal, Effort.PLAIN, scanWidth(goal), NodeKey.MAX_NODES);
   }
 
   private boolean begin(SearchGoal goal, int count, int linked) {
@@ -102,6 +139,7 @@ final class GraphSearch {
     width = 0;
     tested = 0;
     accepted = 0;
+    sketched = null;
     ranked.clear();
     estimatedBefore = estimated();
     walk.begin(count, linked);

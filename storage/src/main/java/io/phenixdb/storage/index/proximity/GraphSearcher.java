@@ -21,6 +21,9 @@ final class GraphSearcher {
   /** The cost of an estimate in a scan, relative to one in a walk. */
   private static final double SCAN_COST = 0.5;
 
+  /** The same in a scan of sketches. */
+  private static final double SKETCH_COST = 0.25;
+
   /** A beam may be as wide as this, plus one in so many of all nodes. */
   private static final int FREE_WIDTH = 128;
 
@@ -79,7 +82,7 @@ final class GraphSearcher {
       if (subset.size() <= (graph.hasCodes() ? (long) RANKED_PER_ROW * wanted : RowSubset.FEW)) {
         return null;
       }
-      double scanCost = SCAN_COST * subset.size();
+      double scanCost = (graph.sketches().fit() ? SKETCH_COST : SCAN_COST) * subset.size();
       boolean beatsTree =
           calibration.effort(accuracyPercent) != null
               || subset.size() <= RowSubset.FEW
@@ -99,7 +102,7 @@ final class GraphSearcher {
   private @Nullable VectorMatches run(SearchGoal goal, Plan plan, double slack) {
     GraphSearch search = take(goal.filter().series());
     long estimatedBefore = search.estimated();
-    boolean found = collect(search, goal, plan);
+    boolean found = collect(search, goal, plan, slack);
     int rankedBefore = search.ranked();
     VectorMatches matches =
         found && search.rank(goal, slack)
@@ -119,7 +122,7 @@ final class GraphSearcher {
   }
 
   /** Walks and then scans, from where the series has got to. */
-  private boolean collect(GraphSearch search, SearchGoal goal, Plan plan) {
+  private boolean collect(GraphSearch search, SearchGoal goal, Plan plan, double slack) {
     boolean begun = search.continues(goal.filter().series());
     if (plan.effort != null && !begun) {
       search.beginWalk(goal, Nodes.NONE);
@@ -132,10 +135,9 @@ final class GraphSearcher {
     } else if (plan.scanned == null) {
       return false;
     } else if (!begun || search.isWalking()) {
-      search.beginScan(goal, plan.scanned.toArray());
+      search.beginScan(goal, plan.scanned.toArray(), slack);
     }
-    return search.collect(
-        goal, Effort.PLAIN, RANKED_PER_ROW * HeldBackQueries.K, NodeKey.MAX_NODES);
+    return search.collectScanned(goal);
   }
 
   /** The search that continues a series, or else the one that is least likely to be resumed. */

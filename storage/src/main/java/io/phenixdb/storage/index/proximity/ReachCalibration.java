@@ -36,7 +36,6 @@ final class ReachCalibration {
   private static final double MIN_MARGIN = 0.01;
   private static final double MAX_MARGIN = 2;
   private static final double STEP = 1.1;
-  private static final double WIDE_STEP = 1.3;
 
   private final @Nullable Effort[] efforts;
 
@@ -66,8 +65,8 @@ final class ReachCalibration {
     boolean drifted = firstRecent > 0 && (linked - firstRecent) * 50L >= linked;
     List<HeldBackQueries> samples =
         drifted ? List.of(sample(graph, 0), sample(graph, firstRecent)) : List.of(sample(graph, 0));
-    Sweep narrow = new Sweep(graph, samples, 0, STEP);
-    Sweep wide = new Sweep(graph, samples, 1, WIDE_STEP);
+    Sweep narrow = new Sweep(graph, samples, 0);
+    Sweep wide = new Sweep(graph, samples, 1);
     IntToDoubleFunction maxCost = accuracy -> treeCodes.applyAsDouble(accuracy) / ESTIMATE_COST;
     @Nullable Effort[] efforts = new Effort[ACCURACIES];
     for (int accuracy = MIN_ACCURACY;
@@ -106,17 +105,16 @@ final class ReachCalibration {
     private final Graph graph;
     private final List<HeldBackQueries> samples;
     private final int point;
-    private final double step;
+
     private double margin = MIN_MARGIN;
     private double slack;
     private double cost;
     private List<RecallEstimate> recalls = List.of();
 
-    Sweep(Graph graph, List<HeldBackQueries> samples, int point, double step) {
+    Sweep(Graph graph, List<HeldBackQueries> samples, int point) {
       this.graph = graph;
       this.samples = samples;
       this.point = point;
-      this.step = step;
     }
 
     /** Raises the margin until an accuracy is promised, or returns false at a limit. */
@@ -129,7 +127,7 @@ final class ReachCalibration {
         if (margin >= maxMargin || cost > maxCost) {
           return false;
         }
-        margin = Math.min(maxMargin, Math.max(margin * step, margin + MIN_MARGIN));
+        margin = Math.min(maxMargin, Math.max(margin * STEP, margin + MIN_MARGIN));
         measure();
       }
       return true;

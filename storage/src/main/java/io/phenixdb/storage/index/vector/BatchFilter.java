@@ -19,6 +19,11 @@ public interface BatchFilter {
 
   /** The number of candidates beyond which finding all accepted rows of a table costs less. */
   default long budget(long tableRows) {
+    return budgetOfScan(tableRows);
+  }
+
+  /** The {@link #budget} of a filter whose rows are found by a scan. */
+  static long budgetOfScan(long tableRows) {
     return 500 + tableRows / 32;
   }
 }

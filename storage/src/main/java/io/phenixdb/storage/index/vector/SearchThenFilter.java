@@ -44,21 +44,11 @@ final class SearchThenFilter {
       int[] positions = new int[all.count()];
       int passing = asked.accepted(all.rowIds(), all.count(), positions);
       if (passing >= k || all.count() < wanted) {
-        return chosen(all, positions, Math.min(k, passing), scanned, ranked);
+        return new VectorMatches(all.rowIds(), all.distances(), all.count(), scanned, ranked)
+            .select(positions, Math.min(k, passing));
       }
       share = (passing + 0.5) / (all.count() + 0.5);
     }
     return null;
-  }
-
-  private static VectorMatches chosen(
-      VectorMatches all, int[] positions, int count, long scanned, long ranked) {
-    long[] rowIds = new long[count];
-    double[] distances = new double[count];
-    for (int i = 0; i < count; i++) {
-      rowIds[i] = all.rowIds()[positions[i]];
-      distances[i] = all.distances()[positions[i]];
-    }
-    return new VectorMatches(rowIds, distances, count, scanned, ranked);
   }
 }

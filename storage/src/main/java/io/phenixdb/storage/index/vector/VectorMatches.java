@@ -10,4 +10,15 @@ package io.phenixdb.storage.index.vector;
  * @param vectorsRanked candidates whose exact distance was computed
  */
 public record VectorMatches(
-    long[] rowIds, double[] distances, int count, long vectorsScanned, long vectorsRanked) {}
+    long[] rowIds, double[] distances, int count, long vectorsScanned, long vectorsRanked) {
+  /** The matches at the first {@code size} of some positions. */
+  public VectorMatches select(int[] positions, int size) {
+    long[] selectedRows = new long[size];
+    double[] selectedDistances = new double[size];
+    for (int i = 0; i < size; i++) {
+      selectedRows[i] = rowIds[positions[i]];
+      selectedDistances[i] = distances[positions[i]];
+    }
+    return new VectorMatches(selectedRows, selectedDistances, size, vectorsScanned, vectorsRanked);
+  }
+}

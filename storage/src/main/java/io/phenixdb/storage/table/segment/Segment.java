@@ -455,11 +455,13 @@ public final class Segment {
     return position < 0 ? -1 : slot(block, position);
   }
 
-  /** Whether columns of a block are in memory, as far as the segment has them. */
+  /** Whether columns of a block are in memory or read in place, as far as the segment has them. */
   public boolean isResident(int block, int[] wantedIds) {
     for (int columnId : wantedIds) {
       int position = columnId < 0 ? -1 : position(columnId);
-      if (position >= 0 && !cached.holds(slot(block, position))) {
+      if (position >= 0
+          && !cached.holds(slot(block, position))
+          && !isReadInPlace(block, position)) {
         return false;
       }
     }
@@ -537,7 +539,17 @@ public final class Segment {
    */
   public boolean prefetch(int number) {
     int columns = footer.columns().size();
-    return cached.prefetch(number, () -> reader.decode(number / columns, number % columns));
+    return isReadInPlace(number / columns, number % columns)
+        || cached.prefetch(number, () -> reader.decode(number / columns, number % columns));
+  }
+
+  /** Whether a column of a block has long vectors that are read from a mapped file. */
+  private boolean isReadInPlace(int block, int position) {
+    return tier != Tier.COLD
+        && block < blockCount()
+        && isFewLongVectors(footer.columns().get(position).type(), block, 1)
+        && vectors(block, columnIds[position]) instanceof SegmentVectors stored
+        && stored.isInPlace();
   }
 
   /** Gives up the memory of decoded blocks: nobody will read the segment again. */

@@ -105,7 +105,10 @@ final class SegmentVectors implements VectorBlock {
   @Override
   public void prefetch(int row) {
     if (header != null && mapped != null) {
-      PageCache.prefetch(mapped, header.from(row), header.to(row));
+      // The checksums of whole pages are verified, so the rest of those pages is read too.
+      int end = Math.ceilDiv(header.to(row), PageChecksums.PAGE_BYTES) * PageChecksums.PAGE_BYTES;
+      PageCache.prefetch(
+          mapped, header.from(row) & -PageChecksums.PAGE_BYTES, Math.min(end, mapped.limit()));
     }
   }
 }

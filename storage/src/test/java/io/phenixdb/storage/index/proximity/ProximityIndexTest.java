@@ -245,6 +245,27 @@ class ProximityIndexTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"256, EUCLIDEAN", "384, COSINE", "256, DOT"})
+  void sketchesSpareMostCodesOfALargeSetAndFollowChanges(int dimension, Distance distance) {
+    Indexed indexed = new Indexed(dimension, distance, GraphBudget.ofMachine());
+    indexed.graph.maintain(Extent.CODES, () -> indexed.store.rowIds().toArray(), _ -> SLOW_TREE);
+    RowFilter set = new ListedRows(LongStream.range(0, ROWS).toArray(), 1);
+    long hits = 0;
+    long estimated = 0;
+    for (int i = 0; i < 100; i++) {
+      float[] query = indexed.vectors.next();
+      indexed.remove(i);
+      indexed.add(i, query);
+      VectorMatches found = Objects.requireNonNull(indexed.search(query, 10, 95, set));
+      VectorMatches exact = indexed.store.nearest(new Ranking(distance, query), 10, set);
+      assertEquals(exact.rowIds()[0], found.rowIds()[0]);
+      hits += Arrays.stream(found.distances()).filter(each -> each <= exact.distances()[9]).count();
+      estimated += found.vectorsScanned();
+    }
+    assertTrue(hits >= 950 && estimated < 100 * ROWS / 4, hits + " hits, " + estimated + " codes");
+  }
+
   private record Series(Object series) implements RowFilter {
     @Override
     public boolean accepts(long rowId) {

@@ -27,9 +27,12 @@ final class MaxScoreSearch {
   /** More words are not worth sorting for each window. */
   private static final int MOST_WORDS = 64;
 
+  /** Windows do not pay with so many documents for each step of a {@link SparseSearch}. */
+  private static final int SPARSE = 4;
+
   private final List<String> words;
   private final List<WordScore> wordScores;
-  private final double[] scores = new double[WINDOW];
+  private double[] scores = {};
   private final long[] matches = new long[WINDOW / Long.SIZE];
 
   /** The lists of the part that is searched, in the order of {@link #bounds}. */
@@ -67,13 +70,21 @@ final class MaxScoreSearch {
   /** Adds all documents of a part whose scores suffice, ascending. */
   void run(IndexSegment part, PartSearch.Hits hits) {
     int count = 0;
+    long postings = 0;
     for (int i = 0; i < words.size(); i++) {
       BlockCursor cursor = part.blocks(words.get(i), wordScores.get(i));
       if (cursor != null) {
         cursors[count++] = cursor;
+        postings += cursor.maxDocuments();
       }
     }
-    for (int from = 0; count > 0 && from < part.documents(); from += WINDOW) {
+    if (postings * count <= part.documents() / SPARSE) {
+      sort(count, 0, part.documents());
+      new SparseSearch(cursors, bounds, count).run(hits);
+      return;
+    }
+    scores = scores.length == 0 ? new double[WINDOW] : scores;
+    for (int from = 0; from < part.documents(); from += WINDOW) {
       int to = Math.min(part.documents(), from + WINDOW);
       sort(count, from, to);
       double least = hits.least();

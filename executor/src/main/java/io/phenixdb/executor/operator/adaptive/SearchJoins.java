@@ -1,0 +1,115 @@
+package io.phenixdb.executor.operator.adaptive;
+
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.MaterializedRows;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowGoal;
+import io.phenixdb.executor.operator.search.FilterSelectivity;
+import io.phenixdb.executor.operator.search.RowFinder;
+import io.phenixdb.planner.plan.physical.AdaptivePlan;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.index.vector.RowFilter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The joins above a search, as a filter of its rows. Thread-safe.
+ *
+ * @param probe the compiled {@link AdaptivePlan.Joins#probe}
+ * @param share of the rows that passed last
+ */
+public record SearchJoins(
+    AdaptivePlan.Joins plan, RowFinder finder, @Nullable Operator probe, FilterSelectivity share) {
+  RowGoal.Joins open(ExecutionContext context) {
+    return new Run(context);
+  }
+
+  private final class Run implements RowGoal.Joins {
+    private final ExecutionContext context;
+    private final TableReader table;
+    private final int[] columns =
+        plan.probedColumns().stream().mapToInt(Integer::intValue).toArray();
+    private final double expectedShare = share.get();
+    private @Nullable RowIdSet candidates;
+    private long tested;
+    private long passed;
+
+    Run(ExecutionContext context) {
+      this.context = context;
+      this.table = context.transaction().read(plan.table());
+    }
+
+    @Override
+    public int accepted(long[] rowIds, int count, int[] positions) {
+      RowFilter rows =
+          probe == null || candidates != null ? candidates() : probed(probe, rowIds, count);
+      int passing = 0;
+      for (int i = 0; i < count; i++) {
+        if (rows.accepts(rowIds[i])) {
+          positions[passing++] = i;
+        }
+      }
+      return passing;
+    }
+
+    private RowFilter probed(Operator joins, long[] rowIds, int count) {
+      ScanStatistics statistics = new ScanStatistics();
+      LongStream.Builder joined = LongStream.builder();
+      for (long[] some : table.batches(rowIds, count, columns, statistics)) {
+        join(joins, table.peek(some, some.length, columns, statistics), joined);
+      }
+      long[] sorted = joined.build().sorted().distinct().toArray();
+      tested += count;
+      passed += sorted.length;
+      share.observe(passed, tested);
+      return rowId -> Arrays.binarySearch(sorted, rowId) >= 0;
+    }
+
+    private void join(Operator joins, Batch batch, LongConsumer joined) {
+      ExecutionContext inner = context.nested(context.rowGoal());
+      List<DataType> types =
+          IntStream.range(0, columns.length).mapToObj(i -> batch.column(i).type()).toList();
+      try (MaterializedRows rows = new MaterializedRows(SearchJoins.this, types, inner)) {
+        rows.add(batch);
+        inner.setWorkingTable(AdaptivePlan.Joins.PROBED, rows);
+        try (BatchCursor cursor = joins.open(inner)) {
+          while (cursor.next() instanceof Batch ids) {
+            context.checkCancelled();
+            for (int i = 0; i < ids.size(); i++) {
+              joined.accept(((LongColumn) ids.column(0)).get(i));
+            }
+          }
+        }
+      }
+    }
+
+    @Override
+    public double share() {
+      return expectedShare;
+    }
+
+    @Override
+    public long budget(long tableRows) {
+      return probe == null || candidates != null ? 0 : finder.budget(tableRows);
+    }
+
+    @Override
+    public RowIdSet candidates() {
+      if (candidates == null) {
+        candidates = finder.find(context);
+        share.observe(candidates.size(), table.estimatedRows());
+      }
+      return candidates;
+    }
+  }
+}

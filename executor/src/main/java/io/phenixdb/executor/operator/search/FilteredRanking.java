@@ -1,0 +1,156 @@
+package io.phenixdb.executor.operator.search;
+
+import io.phenixdb.executor.operator.RowGoal;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.VectorMatches;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the best rows of an index that pass a search's filter and the joins above it. It tries the
+ * strategies in this order, and goes on when one exceeds its budget:
+ *
+ * <ol>
+ *   <li>The index is searched, and the rows that it comes across are tested.
+ *   <li>It is searched within a superset of the filter's rows, and the best ones are rechecked.
+ *   <li>The same with a superset of the joins' rows.
+ *   <li>It is searched within exactly the rows that pass.
+ * </ol>
+ *
+ * <p>A later call for more rows resumes the search. For one query; confined to one thread.
+ */
+public final class FilteredRanking {
+  /** A recheck ranks at most so many rows for each wanted one that the filter rejects. */
+  private static final int MAX_RECHECKED = 12;
+
+  private final Index index;
+  private final CandidateFilter filter;
+  private final RowGoal.@Nullable Joins joins;
+  private final @Nullable Batch input;
+  private final int inputRow;
+  private @Nullable Test test;
+  private boolean gaveUpTesting;
+
+  /** An index with its query. The best rows come first. */
+  public interface Index {
+    /** The best among some rows, or among all for null. */
+    VectorMatches best(int count, @Nullable RowIdSet rows);
+
+    /** The best rows that pass a test; null if too few of the best ones do. */
+    @Nullable VectorMatches bestPassing(int count, BatchFilter test);
+  }
+
+  /** A ranking for one row of the search's input, if that has any. */
+  public FilteredRanking(Index index, CandidateFilter filter, @Nullable Batch input, int inputRow) {
+    this.index = index;
+    this.filter = filter;
+    this.joins = filter.joins();
+    this.input = input;
+    this.inputRow = inputRow;
+  }
+
+  /** So many best rows, or all if there are fewer. */
+  public VectorMatches best(int count) {
+    if (joins == null && filter.passesAll()) {
+      return index.best(count, null);
+    }
+    boolean probes = joins == null || count / joins.share() <= joins.budget(filter.tableRows());
+    if (probes && !gaveUpTesting && (filter.passesAll() || filter.areAsked())) {
+      VectorMatches found = index.bestPassing(count, test());
+      filter.passingShare().observe(test().own.passed(), test().own.asked());
+      if (found != null) {
+        return found;
+      }
+      gaveUpTesting = true;
+    }
+    if (probes
+        && filter.superset() instanceof RowIdSet rows
+        && rechecked(count, rows, joins == null ? 1 : joins.share())
+            instanceof VectorMatches found) {
+      return found;
+    }
+    if (joins != null
+        && !filter.passesAll()
+        && filter.hasAllTiers()
+        && rechecked(count, joins.candidates(), 1) instanceof VectorMatches found) {
+      return found;
+    }
+    return index.best(count, rows());
+  }
+
+  /** Rows that pass the filter, among them all that pass the joins; null for the whole table. */
+  public @Nullable RowIdSet rows() {
+    return joins == null ? filter.rowIds(input, inputRow) : filter.among(joins.candidates());
+  }
+
+  /** Null if too few of the best rows of a superset pass. */
+  private @Nullable VectorMatches rechecked(int count, RowIdSet superset, double joinedShare) {
+    if (joins == null && filter.isExactly(superset)) {
+      return index.best(count, superset);
+    }
+    double most = Math.min(Integer.MAX_VALUE - 8, MAX_RECHECKED * (count / joinedShare));
+    for (double wanted = count / joinedShare; wanted <= most; ) {
+      VectorMatches best = index.best((int) wanted, superset);
+      int[] positions = new int[best.count()];
+      int passing = test().accepted(best.rowIds(), best.count(), positions);
+      if (passing >= count || best.count() < (int) wanted) {
+        return best.select(positions, Math.min(count, passing));
+      }
+      wanted = wanted * 1.3 * (count + 1) / (passing + 1) + 1;
+    }
+    return null;
+  }
+
+  private Test test() {
+    if (test == null) {
+      test = new Test(filter.asked(input, inputRow));
+    }
+    return test;
+  }
+
+  /** The filter, and then the joins: those must not see a row that a policy hides. */
+  private final class Test implements BatchFilter {
+    private final CandidateRows own;
+
+    Test(CandidateRows own) {
+      this.own = own;
+    }
+
+    @Override
+    public int accepted(long[] rowIds, int count, int[] positions) {
+      if (count == 0) {
+        return 0;
+      }
+      if (joins == null) {
+        return own.accepted(rowIds, count, positions);
+      }
+      if (filter.passesAll()) {
+        return joins.accepted(rowIds, count, positions);
+      }
+      long[] passed = new long[own.accepted(rowIds, count, positions)];
+      Arrays.setAll(passed, i -> rowIds[positions[i]]);
+      int[] joined = new int[passed.length];
+      int both = passed.length == 0 ? 0 : joins.accepted(passed, passed.length, joined);
+      for (int i = 0; i < both; i++) {
+        positions[i] = positions[joined[i]];
+      }
+      return both;
+    }
+
+    @Override
+    public double share() {
+      return (filter.passesAll() ? 1 : own.share()) * (joins == null ? 1 : joins.share());
+    }
+
+    @Override
+    public long budget(long tableRows) {
+      return joins == null
+          ? own.budget(tableRows)
+          : filter.hasFinder()
+              ? Math.min(own.budget(tableRows), joins.budget(tableRows))
+              : joins.budget(tableRows);
+    }
+  }
+}
