@@ -63,6 +63,7 @@ record AdaptiveCompiler(PlanCompiler plans, ExpressionCompiler expressions) {
         RowFinder.of(
             joins.candidates(), joins.candidatesCost(), plans::operator, expressions::compile),
         joins.probe() instanceof PhysicalPlan probe ? plans.operator(probe) : null,
-        new FilterSelectivity());
+        new FilterSelectivity(),
+        plans.first(joins));
   }
 }

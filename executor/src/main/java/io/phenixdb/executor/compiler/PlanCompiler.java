@@ -446,6 +446,11 @@ public final class PlanCompiler implements PlanRunner {
     return arguments;
   }
 
+  /** See {@link RepeatedParts#first(AdaptivePlan.Joins)}. */
+  AdaptivePlan.@Nullable Joins first(AdaptivePlan.Joins joins) {
+    return repeated == null ? null : repeated.first(joins);
+  }
+
   private SearchFilter filter(PhysicalPlan.FilteredSearch search) {
     PhysicalPlan lookup = search.filterAccess().lookup();
     return SearchFilter.of(

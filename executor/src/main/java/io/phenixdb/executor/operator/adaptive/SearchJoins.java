@@ -17,6 +17,7 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.vector.RowFilter;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -27,9 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param probe the compiled {@link AdaptivePlan.Joins#probe}
  * @param share of the rows that passed last
+ * @param sharedAs the key under which searches of one statement share their candidates, or null
  */
 public record SearchJoins(
-    AdaptivePlan.Joins plan, RowFinder finder, @Nullable Operator probe, FilterSelectivity share) {
+    AdaptivePlan.Joins plan,
+    RowFinder finder,
+    @Nullable Operator probe,
+    FilterSelectivity share,
+    @Nullable Object sharedAs) {
   RowGoal.Joins open(ExecutionContext context) {
     return new Run(context);
   }
@@ -40,19 +46,21 @@ public record SearchJoins(
     private final int[] columns =
         plan.probedColumns().stream().mapToInt(Integer::intValue).toArray();
     private final double expectedShare = share.get();
-    private @Nullable RowIdSet candidates;
+    private final AtomicReference<@Nullable RowIdSet> candidates;
     private long tested;
     private long passed;
 
     Run(ExecutionContext context) {
       this.context = context;
+      this.candidates =
+          sharedAs == null ? new AtomicReference<>() : context.once(sharedAs, AtomicReference::new);
       this.table = context.transaction().read(plan.table());
     }
 
     @Override
     public int accepted(long[] rowIds, int count, int[] positions) {
       RowFilter rows =
-          probe == null || candidates != null ? candidates() : probed(probe, rowIds, count);
+          probe == null || candidates.get() != null ? candidates() : probed(probe, rowIds, count);
       int passing = 0;
       for (int i = 0; i < count; i++) {
         if (rows.accepts(rowIds[i])) {
@@ -100,16 +108,15 @@ public record SearchJoins(
 
     @Override
     public long budget(long tableRows) {
-      return probe == null || candidates != null ? 0 : finder.budget(tableRows);
+      return probe == null || candidates.get() != null ? 0 : finder.budget(tableRows);
     }
 
     @Override
     public RowIdSet candidates() {
-      if (candidates == null) {
-        candidates = finder.find(context);
-        share.observe(candidates.size(), table.estimatedRows());
-      }
-      return candidates;
+      RowIdSet rows = candidates.get() instanceof RowIdSet known ? known : finder.find(context);
+      candidates.set(rows);
+      share.observe(rows.size(), table.estimatedRows());
+      return rows;
     }
   }
 }

@@ -91,7 +91,7 @@ public final class RowFinder {
 
   /** The number of candidates that a search can test for the cost of using this finder. */
   public long budget(long tableRows) {
-    double known = cost > 0 ? cost : plannedCost;
+    double known = cost > 0 ? cost : isExact() ? plannedCost : plannedCost * SCAN_COST / FETCH_COST;
     return MIN_BUDGET + (long) (known > 0 ? known / CANDIDATE_COST : Math.sqrt(tableRows));
   }
 

@@ -29,6 +29,8 @@ public final class RepeatedParts {
   private final Map<PhysicalPlan, PhysicalPlan> firsts = new IdentityHashMap<>();
   private final Map<Likeness, List<PhysicalPlan>> candidates = new HashMap<>();
 
+  private final Map<PhysicalPlan, AdaptivePlan.Joins> searchCandidates = new HashMap<>();
+
   private RepeatedParts() {}
 
   /** What equal parts have in common and is quick to compare. */
@@ -49,7 +51,20 @@ public final class RepeatedParts {
     return firsts.get(part);
   }
 
+  /** The first joins with the same candidates of a search; null if they may differ between runs. */
+  public AdaptivePlan.@Nullable Joins first(AdaptivePlan.Joins joins) {
+    return searchCandidates.get(joins.candidates());
+  }
+
   private void visit(PhysicalPlan plan) {
+    if (plan instanceof AdaptivePlan.IncrementalTopN top) {
+      for (AdaptivePlan.OrderedSource source : top.sources()) {
+        if (source.joins() instanceof AdaptivePlan.Joins joins
+            && isRepeatable(joins.candidates())) {
+          searchCandidates.putIfAbsent(joins.candidates(), joins);
+        }
+      }
+    }
     if (isWorthKeeping(plan)) {
       List<PhysicalPlan> alike =
           candidates.computeIfAbsent(

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread writes; another one may ask {@link #waitsSinceNanos}.
  */
 public final class ServerOutput {
+  /** From this length on, the JDK's vectorized encoder is worth a temporary array. */
+  private static final int LONG_TEXT_CHARS = 128;
+
   private static final int BUFFER_BYTES = 8192;
   private static final int MANY_BYTES = 64 << 10;
   private static final long NOT_WAITING = 0;
@@ -150,6 +153,10 @@ public final class ServerOutput {
   /** A text without an end of its own; 22P05 when the client's encoding lacks a character. */
   public ServerOutput text(String text) {
     int count = text.length();
+    if (count >= LONG_TEXT_CHARS) {
+      byte[] all = encoded(text);
+      return bytes(all, 0, all.length);
+    }
     reserve(count);
     for (int i = 0; i < count; i++) {
       char c = text.charAt(i);

@@ -7,7 +7,6 @@ import io.phenixdb.storage.index.vector.RowRanker;
 import io.phenixdb.storage.index.vector.SearchCancellation;
 import io.phenixdb.storage.index.vector.SearchGoal;
 import io.phenixdb.storage.index.vector.VectorStore;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +46,9 @@ final class GraphSearch {
   private int width;
   private int tested;
   private int accepted;
+
+  /** The first places of the beam, which hold the wanted number of accepted rows. */
+  private int covered;
 
   GraphSearch(Graph graph) {
     this.graph = graph;
@@ -102,15 +104,22 @@ final class GraphSearch {
         && estimator instanceof CodeEstimator codes) {
       sketched =
           new SketchScan(rowIds, graph.sketches().lowerBounds(codes.queryCode(), rowIds, slack));
-      sketched.take(sketched.boundOf(FIRST_SKETCHED * scanWidth(goal)), this::enterRow);
+      enter(sketched.take(sketched.boundOf(FIRST_SKETCHED * scanWidth(goal))));
     } else {
-      Arrays.stream(rowIds).forEach(this::enterRow);
+      enter(rowIds);
       walk.sortEntered();
     }
   }
 
-  private void enterRow(long rowId) {
-    walk.enter(nodes.find(rowId));
+  /** Finds the nodes in a loop of its own, so that the cache misses overlap. */
+  private void enter(long[] rowIds) {
+    int[] found = new int[rowIds.length];
+    for (int i = 0; i < found.length; i++) {
+      found[i] = nodes.find(rowIds[i]);
+    }
+    for (int node : found) {
+      walk.enter(node);
+    }
   }
 
   private static int scanWidth(SearchGoal goal) {
@@ -128,9 +137,10 @@ final class GraphSearch {
     if (sketched == null) {
       return enough;
     }
-    sketched.take(
-        enough && beam.size() >= width ? beam.estimate(beam.size() - 1) : Float.POSITIVE_INFINITY,
-        this::enterRow);
+    int last = Math.max(covered, width / 2) - 1;
+    enter(
+        sketched.take(
+            enough && last < beam.size() ? beam.estimate(last) : Float.POSITIVE_INFINITY));
     return collect(goal, Effort.PLAIN, scanWidth(goal), NodeKey.MAX_NODES);
   }
 
@@ -165,6 +175,7 @@ final class GraphSearch {
         found += isAccepted(end, wanted - found, Float.POSITIVE_INFINITY, goal) ? 1 : 0;
       }
       if (found == wanted && end <= width + width / 8) {
+        covered = end;
         return true;
       } else if (found < wanted && !beam.canWiden()) {
         return false;

@@ -21,9 +21,6 @@ final class GraphSearcher {
   /** The cost of an estimate in a scan, relative to one in a walk. */
   private static final double SCAN_COST = 0.5;
 
-  /** The same in a scan of sketches. */
-  private static final double SKETCH_COST = 0.25;
-
   /** A beam may be as wide as this, plus one in so many of all nodes. */
   private static final int FREE_WIDTH = 128;
 
@@ -82,7 +79,7 @@ final class GraphSearcher {
       if (subset.size() <= (graph.hasCodes() ? (long) RANKED_PER_ROW * wanted : RowSubset.FEW)) {
         return null;
       }
-      double scanCost = (graph.sketches().fit() ? SKETCH_COST : SCAN_COST) * subset.size();
+      double scanCost = SCAN_COST * subset.size();
       boolean beatsTree =
           calibration.effort(accuracyPercent) != null
               || subset.size() <= RowSubset.FEW

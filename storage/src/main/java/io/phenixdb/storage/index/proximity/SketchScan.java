@@ -2,7 +2,6 @@ package io.phenixdb.storage.index.proximity;
 
 import io.phenixdb.storage.index.vector.KeySelection;
 import java.util.Arrays;
-import java.util.function.LongConsumer;
 
 /** The rows of a large set that a search has not yet estimated from their codes. For one search. */
 final class SketchScan {
@@ -34,12 +33,16 @@ final class SketchScan {
   }
 
   /** Takes the rows that may be within a squared distance. */
-  void take(float bound, LongConsumer consumer) {
+  long[] take(float bound) {
+    long[] taken = new long[MIN_ROWS];
+    int count = 0;
     for (int i = 0; i < rowIds.length; i++) {
       if (lowerBounds[i] <= bound) {
         lowerBounds[i] = Float.NaN;
-        consumer.accept(rowIds[i]);
+        taken = count < taken.length ? taken : Arrays.copyOf(taken, 2 * count);
+        taken[count++] = rowIds[i];
       }
     }
+    return Arrays.copyOf(taken, count);
   }
 }

@@ -18,6 +18,7 @@ final class Sketches {
   private static final int PAGE_BITS = 10;
   private static final int MASK = (1 << PAGE_BITS) - 1;
   private static final int MAX_PAGES = 1 << 22;
+  private static final int CHUNK = 512;
 
   /** The mean magnitude of a standard normal component. */
   private static final double MEAN_MAGNITUDE = 0.798;
@@ -55,8 +56,8 @@ final class Sketches {
   }
 
   /**
-   * Estimates the squared distances of rows, less {@code slack} standard errors. A row that has no
-   * sketch gets negative infinity.
+   * Estimates the squared distances of rows, less {@code slack} standard errors. A row without a
+   * node gets NaN, and one whose sketch has no room gets negative infinity.
    */
   float[] lowerBounds(Codes query, long[] rowIds, double slack) {
     long[] planes = new long[3 * blocks];
@@ -70,66 +71,81 @@ final class Sketches {
                 * (7 * length / MEAN_MAGNITUDE
                     + slack * RELATIVE_ERROR * Math.sqrt(length) / Codes.STEP));
     float[] bounds = new float[rowIds.length];
-    long[] factors = factors(rowIds);
-    long[][] all = pages;
-    for (int i = 0; i < rowIds.length; i++) {
-      bounds[i] =
-          factors[i] == 0
-              ? Float.NEGATIVE_INFINITY
-              : query.offset()
-                  + Float.intBitsToFloat((int) (factors[i] >> 32))
-                  + Float.intBitsToFloat((int) factors[i])
-                      * (base
-                          + perMismatch
-                              * mismatches(
-                                  all[(int) (rowIds[i] >> PAGE_BITS)],
-                                  start(rowIds[i]) + 1,
-                                  planes));
+    long[][] words = new long[blocks + 1][CHUNK];
+    int[] mismatches = new int[CHUNK];
+    float queryOffset = query.offset();
+    for (int from = 0; from < rowIds.length; from += CHUNK) {
+      int count = Math.min(CHUNK, rowIds.length - from);
+      gather(rowIds, from, count, words);
+      Arrays.fill(mismatches, 0);
+      for (int block = 0; block < blocks; block++) {
+        addMismatches(
+            words[1 + block],
+            planes[3 * block],
+            planes[3 * block + 1],
+            planes[3 * block + 2],
+            mismatches);
+      }
+      long[] factors = words[0];
+      for (int i = 0; i < count; i++) {
+        bounds[from + i] =
+            queryOffset
+                + Float.intBitsToFloat((int) (factors[i] >> 32))
+                + Float.intBitsToFloat((int) factors[i]) * (base + perMismatch * mismatches[i]);
+      }
     }
     return bounds;
   }
 
-  private int mismatches(long[] page, int at, long[] planes) {
-    int sum = 0;
-    for (int plane = 0; plane < planes.length; plane += 3) {
-      long signs = page[at++];
-      sum +=
-          Long.bitCount(signs ^ planes[plane])
-              + 2 * Long.bitCount(signs ^ planes[plane + 1])
-              + 4 * Long.bitCount(signs ^ planes[plane + 2]);
+  /** The compiler vectorizes this loop. */
+  private static void addMismatches(long[] signs, long low, long middle, long high, int[] sums) {
+    for (int i = 0; i < signs.length; i++) {
+      sums[i] +=
+          Long.bitCount(signs[i] ^ low)
+              + 2 * Long.bitCount(signs[i] ^ middle)
+              + 4 * Long.bitCount(signs[i] ^ high);
     }
-    return sum;
   }
 
   private int start(long rowId) {
     return ((int) rowId & MASK) * (blocks + 1);
   }
 
-  /** The first word of each sketch. This is a short loop, so that its cache misses overlap. */
-  private long[] factors(long[] rowIds) {
-    long[] factors = new long[rowIds.length];
-    long[][] all = pages;
-    for (int i = 0; i < rowIds.length; i++) {
-      long number = rowIds[i] >>> PAGE_BITS;
-      if (number < all.length && all[(int) number] instanceof long[] page) {
-        factors[i] = page[start(rowIds[i])];
-      }
-    }
+  /** Copies each word of some sketches to its own array. */
+  private void gather(long[] rowIds, int from, int count, long[][] words) {
+    long[] factors = words[0];
+    gather(rowIds, from, count, 0, factors);
     VarHandle.acquireFence();
-    Codes code = new Codes(length, 1);
-    for (int i = 0; i < rowIds.length; i++) {
+    for (int i = 0; i < count; i++) {
       if (factors[i] == 0) {
-        factors[i] = make(rowIds[i], code);
+        factors[i] = make(rowIds[from + i]);
       }
     }
-    return factors;
+    for (int word = 1; word <= blocks; word++) {
+      gather(rowIds, from, count, word, words[word]);
+    }
   }
 
-  private long make(long rowId, Codes code) {
+  /** This is a short loop, so that its cache misses overlap. */
+  private void gather(long[] rowIds, int from, int count, int word, long[] out) {
+    long[][] all = pages;
+    for (int i = 0; i < count; i++) {
+      long number = rowIds[from + i] >>> PAGE_BITS;
+      out[i] =
+          number < all.length && all[(int) number] instanceof long[] page
+              ? page[start(rowIds[from + i]) + word]
+              : 0;
+    }
+  }
+
+  private long make(long rowId) {
     int node = nodes.find(rowId);
     if (node == Nodes.NONE || !(page(rowId >>> PAGE_BITS) instanceof long[] page)) {
-      return 0;
+      return (long)
+              Float.floatToRawIntBits(node == Nodes.NONE ? Float.NaN : Float.NEGATIVE_INFINITY)
+          << 32;
     }
+    Codes code = new Codes(length, 1);
     codes.read(node, code.ints(), 0);
     for (int block = 0; block < blocks; block++) {
       page[start(rowId) + 1 + block] = code.bitPlane(block, 3);
