@@ -49,11 +49,6 @@ final class BlockCursor {
     this.score = score;
   }
 
-  /** An upper bound of the length of its list. */
-  int maxDocuments() {
-    return blocks.count() * PostingBlocks.SIZE;
-  }
-
   private void passBlocksBefore(int document) {
     while (ahead < blocks.count() && blocks.lastDocument(ahead) < document) {
       ahead++;

@@ -169,7 +169,7 @@ final class IndexSegment implements PartView {
     return cursor == null ? null : cursor.postings(withPositions);
   }
 
-  private @Nullable TermCursor at(String word) {
+  @Nullable TermCursor at(String word) {
     byte[] wanted = word.getBytes(StandardCharsets.UTF_8);
     TermCursor cursor = near(wanted);
     while (cursor.next()) {
@@ -240,12 +240,8 @@ final class IndexSegment implements PartView {
     }
   }
 
-  /** The documents with a word, for a search that skips; null when there are none. */
-  @Nullable BlockCursor blocks(String word, WordScore score) {
-    TermCursor cursor = at(word);
-    if (cursor == null) {
-      return null;
-    }
+  /** The documents with a word, for a search that skips. */
+  BlockCursor blocks(TermCursor cursor, WordScore score) {
     Function<Long, PostingBlocks> read =
         start -> new PostingBlocks(cursor.postings(false), lengths);
     PostingBlocks blocks =

@@ -27,11 +27,12 @@ final class MaxScoreSearch {
   /** More words are not worth sorting for each window. */
   private static final int MOST_WORDS = 64;
 
-  /** Windows do not pay with so many documents for each step of a {@link SparseSearch}. */
-  private static final int SPARSE = 4;
+  /** With so many documents for each posting, a {@link SparseSearch} is faster than windows. */
+  private static final int SPARSE = 24;
 
   private final List<String> words;
   private final List<WordScore> wordScores;
+  private final SparseSearch sparse;
   private double[] scores = {};
   private final long[] matches = new long[WINDOW / Long.SIZE];
 
@@ -47,6 +48,7 @@ final class MaxScoreSearch {
         words.stream()
             .map(word -> new WordScore(weights.bm25(), weights.of(word), Integer.MAX_VALUE))
             .toList();
+    this.sparse = new SparseSearch(wordScores);
     this.cursors = new BlockCursor[words.size()];
     this.bounds = new double[words.size()];
   }
@@ -67,23 +69,29 @@ final class MaxScoreSearch {
     return new MaxScoreSearch(words, weights);
   }
 
-  /** Adds all documents of a part whose scores suffice, ascending. */
+  /** Adds all documents of a part whose scores suffice. */
   void run(IndexSegment part, PartSearch.Hits hits) {
-    int count = 0;
+    @Nullable TermCursor[] terms = new TermCursor[words.size()];
     long postings = 0;
-    for (int i = 0; i < words.size(); i++) {
-      BlockCursor cursor = part.blocks(words.get(i), wordScores.get(i));
-      if (cursor != null) {
-        cursors[count++] = cursor;
-        postings += cursor.maxDocuments();
+    for (int i = 0; i < terms.length; i++) {
+      terms[i] = part.at(words.get(i));
+      postings += terms[i] instanceof TermCursor term ? term.count() : 0;
+    }
+    if (postings > part.documents() / SPARSE) {
+      runWindows(part, terms, hits);
+    } else {
+      sparse.run(part, terms, hits);
+    }
+  }
+
+  private void runWindows(IndexSegment part, @Nullable TermCursor[] terms, PartSearch.Hits hits) {
+    scores = scores.length == 0 ? new double[WINDOW] : scores;
+    int count = 0;
+    for (int i = 0; i < terms.length; i++) {
+      if (terms[i] instanceof TermCursor term) {
+        cursors[count++] = part.blocks(term, wordScores.get(i));
       }
     }
-    if (postings * count <= part.documents() / SPARSE) {
-      sort(count, 0, part.documents());
-      new SparseSearch(cursors, bounds, count).run(hits);
-      return;
-    }
-    scores = scores.length == 0 ? new double[WINDOW] : scores;
     for (int from = 0; from < part.documents(); from += WINDOW) {
       int to = Math.min(part.documents(), from + WINDOW);
       sort(count, from, to);

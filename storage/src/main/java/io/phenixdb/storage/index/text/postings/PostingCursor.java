@@ -66,8 +66,12 @@ final class PostingCursor {
     int document = before;
     boolean isFrequency = false;
     for (int at = 0; at < length; ) {
-      int value = bytes[at++];
-      for (int shift = 7, more = value; more < 0; shift += 7) {
+      // One and two bytes are about equally frequent, so they are told apart without a branch.
+      int first = bytes[at++];
+      int second = at < length ? bytes[at] & first >> 31 : 0;
+      at -= first >> 31;
+      int value = first & 0x7F | second << 7;
+      for (int shift = 14, more = second; more < 0; shift += 7) {
         more = bytes[at++];
         value = (value & ((1 << shift) - 1)) | (more & 0x7F) << shift;
       }

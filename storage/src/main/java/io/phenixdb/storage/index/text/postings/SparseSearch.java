@@ -1,42 +1,105 @@
 package io.phenixdb.storage.index.text.postings;
 
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * MaxScore one document at a time, for words that few documents of a part have. Its cost depends on
- * their postings and not on the size of the part. For one search of one part.
+ * Scores the documents of a part for words that few of them have, one word at a time. Nearly all
+ * such documents have only one of the words, and a hashed bitmap tells them from the others. So the
+ * lists need not be merged. For one query, whose parts share its arrays.
  */
 final class SparseSearch {
-  private final BlockCursor[] cursors;
-  private final double[] bounds;
 
-  /** The current document of each cursor. */
-  private final int[] documents;
+  private final List<Postings> words;
+  private byte[] lengths = {};
+  private long[] seen = {};
 
-  /** The first cursors, whose words together cannot make a document one of the best. */
-  private int weak;
+  /** Has the bits of all documents with several words, and of a few others. */
+  private long[] repeated = {};
 
-  private double weakBound;
+  private static final class Postings {
+    final int number;
+    final WordScore score;
+    int[] documents = {};
+    int[] frequencies = {};
+    int count;
 
-  /** Takes the first {@code count} cursors, in the ascending order of their best scores. */
-  SparseSearch(BlockCursor[] cursors, double[] bounds, int count) {
-    this.cursors = cursors;
-    this.bounds = bounds;
-    this.documents = new int[count];
-    Arrays.setAll(documents, i -> cursors[i].advance(0));
+    Postings(int number, WordScore score) {
+      this.number = number;
+      this.score = score;
+    }
+
+    void read(@Nullable TermCursor term) {
+      count = term == null ? 0 : term.count();
+      if (documents.length < count) {
+        documents = new int[count + count / 4];
+        frequencies = new int[documents.length];
+      }
+      if (term != null) {
+        term.read(documents, frequencies);
+      }
+    }
   }
 
-  /** Adds all documents whose scores suffice, ascending. */
-  void run(PartSearch.Hits hits) {
+  SparseSearch(List<WordScore> scores) {
+    // Rare words score best, and raise the least score for the others.
+    words =
+        IntStream.range(0, scores.size())
+            .mapToObj(i -> new Postings(i, scores.get(i)))
+            .sorted(Comparator.comparingDouble(word -> -word.score.of(1, 0)))
+            .toList();
+  }
+
+  /** Adds all documents whose scores suffice. */
+  void run(IndexSegment part, @Nullable TermCursor[] terms, PartSearch.Hits hits) {
+    lengths = part.lengths();
+    int postings = 0;
+    for (Postings word : words) {
+      word.read(terms[word.number]);
+      postings += word.count;
+    }
+    markRepeated(postings);
+    for (int word = 0; word < words.size(); word++) {
+      score(word, hits);
+    }
+  }
+
+  private void markRepeated(int postings) {
+    int size =
+        Math.max(
+            seen.length,
+            2 * Integer.highestOneBit(Math.min(lengths.length / Long.SIZE, postings) | 1));
+    if (size > seen.length) {
+      seen = new long[size];
+      repeated = new long[size];
+    } else {
+      Arrays.fill(seen, 0);
+      Arrays.fill(repeated, 0);
+    }
+    for (Postings word : words) {
+      for (int i = 0; i < word.count; i++) {
+        int document = word.documents[i];
+        int at = document >>> 6 & size - 1;
+        repeated[at] |= seen[at] & 1L << document;
+        seen[at] |= 1L << document;
+      }
+    }
+  }
+
+  private void score(int number, PartSearch.Hits hits) {
+    Postings word = words.get(number);
     double least = hits.least();
-    for (int document = next(0, least);
-        document != PostingCursor.END;
-        document = next(document + 1, least)) {
-      if (mayReach(document, least)) {
-        double score = 0;
-        for (int i = 0; i < documents.length; i++) {
-          score += documents[i] == document ? cursors[i].score() : 0;
-        }
+    boolean onceSuffices = word.score.of(1, 0) >= least;
+    for (int i = 0; i < word.count; i++) {
+      int document = word.documents[i];
+      boolean alone = (repeated[document >>> 6 & repeated.length - 1] & 1L << document) == 0;
+      if (onceSuffices || !alone || word.frequencies[i] > 1) {
+        double score =
+            word.score.of(word.frequencies[i], lengths[document] & 0xFF)
+                + (alone ? 0 : others(number, document));
         if (score >= least) {
           hits.add(document, score);
           least = hits.least();
@@ -45,34 +108,19 @@ final class SparseSearch {
     }
   }
 
-  /** The first document from one on with a word that is not weak. */
-  private int next(int from, double least) {
-    while (weak < documents.length && weakBound + bounds[weak] < least) {
-      weakBound += bounds[weak++];
+  /** What the later words add to a score; NaN if an earlier one has scored the document. */
+  private double others(int number, int document) {
+    double sum = 0;
+    for (int other = 0; other < words.size(); other++) {
+      Postings word = words.get(other);
+      int at = other == number ? -1 : Arrays.binarySearch(word.documents, 0, word.count, document);
+      if (at >= 0) {
+        if (other < number) {
+          return Double.NaN;
+        }
+        sum += word.score.of(word.frequencies[at], lengths[document] & 0xFF);
+      }
     }
-    int first = PostingCursor.END;
-    for (int i = weak; i < documents.length; i++) {
-      first = Math.min(first, advance(i, from));
-    }
-    return first;
-  }
-
-  /** Decides by the words of a document alone, because reading its length is a cache miss. */
-  private boolean mayReach(int document, double least) {
-    double most = weakBound;
-    for (int i = weak; i < documents.length; i++) {
-      most += documents[i] == document ? bounds[i] : 0;
-    }
-    for (int i = weak - 1; i >= 0 && most >= least; i--) {
-      most -= advance(i, document) == document ? 0 : bounds[i];
-    }
-    return most >= least;
-  }
-
-  private int advance(int cursor, int from) {
-    if (documents[cursor] < from) {
-      documents[cursor] = cursors[cursor].advance(from);
-    }
-    return documents[cursor];
+    return sum;
   }
 }

@@ -105,6 +105,14 @@ final class TermCursor {
     return count;
   }
 
+  /** Decodes the word's list into arrays of {@link #count} elements. */
+  void read(int[] documents, int[] frequencies) {
+    byte[] list = new byte[documentsLength];
+    MemorySegment.copy(
+        part.documentBytes(), ValueLayout.JAVA_BYTE, documentsAt, list, 0, list.length);
+    var _ = PostingCursor.read(list, list.length, -1, documents, frequencies);
+  }
+
   WordPostings postings(boolean withPositions) {
     return new WordPostings(
         count,

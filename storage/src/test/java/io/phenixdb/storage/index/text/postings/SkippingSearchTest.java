@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +60,14 @@ class SkippingSearchTest {
   @Test
   void theBestAreThoseOfAllThatMatch() {
     Random random = new Random(2);
-    for (int i = 0; i < 200; i++) {
-      String words = text(random, 1 + random.nextInt(8));
+    for (int i = 0; i < 400; i++) {
+      // Every other query has only rare words.
+      int shortest = i % 2 * 3;
+      String words =
+          Stream.generate(() -> word(random))
+              .filter(word -> word.length() >= shortest)
+              .limit(1 + random.nextInt(8))
+              .collect(Collectors.joining(" "));
       TextQuery query = QueryReader.read(QueryMode.NATURAL, words, INDEX.analyzer());
       QueryWeights weights = INDEX.weights(query);
       int every = 1 << 2 * random.nextInt(4);
