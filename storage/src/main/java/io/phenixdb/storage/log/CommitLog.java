@@ -61,6 +61,14 @@ public interface CommitLog extends AutoCloseable {
    */
   default void advance(Durability durability) {}
 
+  /**
+   * Allocates disk space for the records that are enqueued next, so that a full disk cannot refuse
+   * them. Nobody else may enqueue in between.
+   *
+   * @throws DatabaseException 53100 if there is none; nothing was written then
+   */
+  default void reserve(Iterator<LogRecord> records) {}
+
   /** Has what was enqueued written and synced, by another thread if the log has one. */
   default void handOver() {
     advance(Durability.ON);

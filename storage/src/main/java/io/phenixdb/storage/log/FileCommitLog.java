@@ -25,6 +25,9 @@ public final class FileCommitLog implements CommitLog {
   /** Bytes after which a new file begins. */
   static final long FILE_BYTES = 64L << 20;
 
+  /** A reservation lies in one file, which must stay below 2 GiB. */
+  private static final long MAX_RESERVED_BYTES = 1L << 30;
+
   private final LogFiles files;
   private final Durability durability;
   private final LogWriter writer;
@@ -97,9 +100,7 @@ public final class FileCommitLog implements CommitLog {
       }
       long epoch = Math.max(last.epoch(), applied.epoch()) + 1;
       LogWriter writer = new LogWriter(files, end, !listing.isEmpty(), epoch, settings.fileBytes());
-      FileCommitLog log = new FileCommitLog(files, settings, writer, "phenix-log " + name);
-      log.group.start();
-      return log;
+      return new FileCommitLog(files, settings, writer, "phenix-log " + name);
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.IO_ERROR, "cannot open the log in " + name + ": " + e.getMessage(), e);
@@ -231,5 +232,14 @@ public final class FileCommitLog implements CommitLog {
   @Override
   public void handOver() {
     group.handOver();
+  }
+
+  @Override
+  public void reserve(Iterator<LogRecord> records) {
+    long bytes = 0;
+    while (records.hasNext() && bytes < MAX_RESERVED_BYTES) {
+      bytes += Envelope.sizeBytes(records.next());
+    }
+    group.reserve(bytes);
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.log;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,18 +38,28 @@ final class GroupWriter {
   private static final Logger LOGGER = LoggerFactory.getLogger(GroupWriter.class);
   private static final long OFF_SYNC_MILLIS = 1_000;
 
+  /** The thread ends after so long without work. */
+  private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   /** Bytes of a large batch that are written at once. */
   private static final long PIECE_BYTES = 8L << 20;
 
   private final LogWriter writer;
   private final int groupMillis;
-  private final Thread thread;
+  private final String threadName;
 
   /** Guards the queue and what the thread waits for; taken after the write lock. */
   private final ReentrantLock queueLock = new ReentrantLock();
 
   private final Condition workCame = queueLock.newCondition();
   private List<BatchGroup.Pending> queue = new ArrayList<>();
+
+  /** Null while the log is idle. */
+  private @Nullable Thread thread;
+
+  /** The bytes for which the file is known to have room behind all that is in the queue. */
+  private long spareBytes;
+
   private boolean handedOver;
   private boolean closing;
   private long syncDueNanos;
@@ -65,15 +77,19 @@ final class GroupWriter {
           "nothing was committed, there is no memory to write it to the log; change less at once, or"
               + " give the JVM a larger heap");
 
-  /** A stopped writer; nothing else may use {@code writer} but under {@link #locked}. */
+  /** A writer; nothing else may use {@code writer} but under {@link #locked}. */
   GroupWriter(LogWriter writer, int groupMillis, String threadName) {
     this.writer = writer;
     this.groupMillis = groupMillis;
-    this.thread = Thread.ofPlatform().daemon().name(threadName).unstarted(this::loop);
+    this.threadName = threadName;
   }
 
-  void start() {
-    thread.start();
+  /** The caller holds the queue's lock. */
+  private void wakeThread() {
+    if (thread == null && !closing) {
+      thread = Thread.ofPlatform().daemon().name(threadName).start(this::loop);
+    }
+    workCame.signal();
   }
 
   /** Why the log takes nothing any more, or null. */
@@ -90,6 +106,12 @@ final class GroupWriter {
     try {
       if (!closing) {
         queue.add(batch);
+        if (spareBytes > 0) {
+          spareBytes =
+              batch.large() != null
+                  ? 0
+                  : spareBytes - batch.batch().stream().mapToLong(Envelope::sizeBytes).sum();
+        }
         return;
       }
     } finally {
@@ -98,13 +120,50 @@ final class GroupWriter {
     batch.future().completeExceptionally(closed());
   }
 
+  /**
+   * See {@link CommitLog#reserve}. Usually there is room already, and it does not wait for a sync.
+   */
+  void reserve(long bytes) {
+    if (updateSpare(spare -> spare) >= bytes) {
+      return;
+    }
+    List<BatchGroup> written = new ArrayList<>();
+    writeLock.lock();
+    try {
+      while (writeQueue() instanceof BatchGroup group) {
+        written.add(group);
+      }
+      if (failure instanceof DatabaseException failed) {
+        throw failed;
+      }
+      updateSpare(_ -> 0);
+      long reserved = writer.reserve(bytes);
+      updateSpare(_ -> reserved);
+    } catch (IOException e) {
+      throw fail(e);
+    } finally {
+      unlock();
+      written.forEach(BatchGroup::complete);
+    }
+  }
+
+  private long updateSpare(LongUnaryOperator change) {
+    queueLock.lock();
+    try {
+      spareBytes = change.applyAsLong(spareBytes);
+      return spareBytes;
+    } finally {
+      queueLock.unlock();
+    }
+  }
+
   /** Has the thread write what is in the queue. */
   void handOver() {
     queueLock.lock();
     try {
       if (!queue.isEmpty()) {
         handedOver = true;
-        workCame.signal();
+        wakeThread();
       }
     } finally {
       queueLock.unlock();
@@ -189,7 +248,10 @@ final class GroupWriter {
         }
         handedOver = false;
         if (!syncDue) {
-          workCame.awaitUninterruptibly();
+          if (!awaitNanos(IDLE_NANOS) && !syncDue && !handedOver && !closing) {
+            thread = null;
+            return false;
+          }
         } else if (System.nanoTime() - syncDueNanos >= 0) {
           return true;
         } else {
@@ -201,12 +263,12 @@ final class GroupWriter {
     }
   }
 
-  private void awaitNanos(long nanos) {
+  /** Returns false if the time has passed. */
+  private boolean awaitNanos(long nanos) {
     try {
-      long unused = workCame.awaitNanos(nanos);
+      return workCame.awaitNanos(nanos) > 0;
     } catch (InterruptedException e) {
-      // Nobody but close() ends this thread, and it does so by its flag.
-      return;
+      return true; // Only close() and idleness end this thread.
     }
   }
 
@@ -331,7 +393,7 @@ final class GroupWriter {
       if (!syncDue || due - syncDueNanos < 0) {
         syncDue = true;
         syncDueNanos = due;
-        workCame.signal();
+        wakeThread();
       }
     } finally {
       queueLock.unlock();
@@ -396,6 +458,7 @@ final class GroupWriter {
   void locked(FileAction action, String what) {
     writeLock.lock();
     try {
+      updateSpare(_ -> 0); // The action may begin a new file.
       action.run();
     } catch (IOException e) {
       throw new DatabaseException(SqlState.IO_ERROR, "cannot " + what + ": " + e.getMessage(), e);
@@ -412,17 +475,24 @@ final class GroupWriter {
 
   /** Writes what waits, syncs and closes the file; a log that failed is closed without a word. */
   void close() {
+    Thread last;
     queueLock.lock();
     try {
       if (closing) {
         return;
       }
+      if (!queue.isEmpty()) {
+        wakeThread();
+      }
+      last = thread;
       closing = true;
       workCame.signalAll();
     } finally {
       queueLock.unlock();
     }
-    joinThread();
+    if (last != null) {
+      Scheduler.join(last);
+    }
     locked(
         () -> {
           if (failure == null && writer.dirty()) {
@@ -432,19 +502,5 @@ final class GroupWriter {
           writer.close();
         },
         "close the log");
-  }
-
-  private void joinThread() {
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join(TimeUnit.SECONDS.toMillis(1));
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

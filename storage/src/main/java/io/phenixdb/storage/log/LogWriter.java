@@ -39,6 +39,9 @@ final class LogWriter {
   /** The file's size, in whole steps, that is durable and has zeros behind the records. */
   private long room;
 
+  /** The file goes on up to here, even beyond its usual size. */
+  private long reservedEnd;
+
   private long zeroed;
   private ByteBuffer staging = ByteBuffer.allocate(STAGING_BYTES);
 
@@ -149,7 +152,7 @@ final class LogWriter {
     if (!begun) {
       begin();
     }
-    if (finished || (offset > 0 && offset + bytes > fileBytes)) {
+    if (finished || (offset > 0 && offset + bytes > Math.max(fileBytes, reservedEnd))) {
       beginNextFile();
     }
     if (offset + bytes > room) {
@@ -161,6 +164,13 @@ final class LogWriter {
     groupOffset = offset;
     groupIndex = lastIndex;
     touched = offset;
+  }
+
+  /** As {@link #makeRoom}, for several batches. Returns the bytes that cannot be refused now. */
+  long reserve(long bytes) throws IOException {
+    makeRoom(bytes);
+    reservedEnd = Math.max(offset + bytes, Math.min(room, fileBytes));
+    return reservedEnd - offset;
   }
 
   /** Lets the next record be the first of a file, which is made now. */
@@ -199,6 +209,7 @@ final class LogWriter {
     finished = false;
     offset = 0;
     room = 0;
+    reservedEnd = 0;
     zeroed = 0;
     attempt(() -> {
       full.close();

@@ -4,12 +4,15 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.log.LogPosition;
+import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.log.effects.EffectsCodec;
 import io.phenixdb.storage.log.effects.Participants;
 import io.phenixdb.storage.transaction.CommitSequencer.Staged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The commit of a transaction on one or more shards, in one round of log writes.
@@ -97,6 +100,9 @@ final class JointCommit {
     try {
       participants.forEach(
           branch -> staged.add(sequencer(branch).stage(branch.local(), timestamp)));
+      if (isDistributed()) {
+        reserve(staged);
+      }
     } catch (RuntimeException | Error e) {
       staged.forEach(each -> each.room().release());
       participants.forEach(branch -> group.resolve(branch.shard(), timestamp));
@@ -112,6 +118,24 @@ final class JointCommit {
     return flights;
   }
 
+  private Participants names() {
+    return new Participants(participants.stream().map(Branch::shard).toList());
+  }
+
+  /** A full disk must refuse the commit before any shard has logged it, or it would be in doubt. */
+  private void reserve(List<Staged> staged) {
+    for (int i = 0; i < staged.size(); i++) {
+      Staged part = staged.get(i);
+      LogRecord prepare = names().toRecord(part.effects());
+      sequencer(participants.get(i))
+          .log()
+          .reserve(
+              part.records() instanceof List<LogRecord> records
+                  ? Stream.concat(Stream.of(prepare), records.stream()).iterator()
+                  : EffectsCodec.encodeOneByOne(part.effects(), prepare));
+    }
+  }
+
   private InFlight logOnOne(Staged staged) {
     CommitSequencer sequencer = sequencer(participants.getFirst());
     Durability durability = staged.transaction().durability();
@@ -123,7 +147,7 @@ final class JointCommit {
    * it.
    */
   private List<InFlight> logOnAll(List<Staged> staged) {
-    Participants names = new Participants(participants.stream().map(Branch::shard).toList());
+    Participants names = names();
     List<CompletableFuture<LogPosition>> logged = new ArrayList<>();
     List<CompletableFuture<?>> conditions = new ArrayList<>();
     for (int i = 0; i < staged.size(); i++) {

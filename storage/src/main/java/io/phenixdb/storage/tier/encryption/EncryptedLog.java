@@ -46,19 +46,26 @@ final class EncryptedLog implements CommitLog {
   @Override
   public CompletableFuture<LogPosition> enqueueLarge(
       Iterator<LogRecord> commit, Durability durability) {
-    return log.enqueueLarge(
-        new Iterator<>() {
-          @Override
-          public boolean hasNext() {
-            return commit.hasNext();
-          }
+    return log.enqueueLarge(sealedLazily(commit), durability);
+  }
 
-          @Override
-          public LogRecord next() {
-            return sealing.seal(commit.next());
-          }
-        },
-        durability);
+  @Override
+  public void reserve(Iterator<LogRecord> records) {
+    log.reserve(sealedLazily(records));
+  }
+
+  private Iterator<LogRecord> sealedLazily(Iterator<LogRecord> records) {
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return records.hasNext();
+      }
+
+      @Override
+      public LogRecord next() {
+        return sealing.seal(records.next());
+      }
+    };
   }
 
   @Override
