@@ -281,9 +281,10 @@ public final class EmbeddedDatabase implements Database {
     monitor.start(ofMain == null);
     if (options.storage().background()) {
       mirrors.start();
-      aggregates.schedule(
+      aggregates.poll(
           "tuning",
           AutoTuner.PAUSE,
+          registry.activity(),
           hurried -> {
             workers.cpuClock().start();
             return tuner.run(workers.cpuClock());
@@ -293,10 +294,16 @@ public final class EmbeddedDatabase implements Database {
       }
     }
     if (options.storage().background() && !options.storage().readOnly()) {
-      aggregates.schedule(
+      aggregates.poll(
           "aggregates",
           BackgroundRefresh.LOOK_WITHOUT_VIEWS,
-          hurried -> refreshes.run(sessions, closed::get));
+          registry.activity(),
+          hurried -> {
+            if (!engine.catalog().continuousAggregates().isEmpty() || !engine.members().isEmpty()) {
+              registry.activity().touch(); // Work also comes with time, and from other nodes.
+            }
+            return refreshes.run(sessions, closed::get);
+          });
     }
   }
 

@@ -15,6 +15,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ final class QueryResult implements Result, TransactionBound {
     this.statement = statement;
     this.context = context;
     this.plan = plan.plan();
-    this.cursor = plan.open(context);
+    this.cursor = statement.cancellable(() -> plan.open(context));
     this.columns = columns;
     this.limit = new RowLimit(maxRows);
     statement.unit().bind(this);
@@ -132,7 +133,7 @@ final class QueryResult implements Result, TransactionBound {
     Batch batch;
     reading = true;
     try {
-      batch = cursor.next();
+      batch = statement.cancellable(() -> Optional.ofNullable(cursor.next())).orElse(null);
     } finally {
       reading = false;
     }

@@ -16,6 +16,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.FileReads;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.engine.CommitWait;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -306,5 +307,12 @@ final class RunningStatement {
     ended = true;
     resources.close();
     owner.gate().ended(activity);
+  }
+
+  /** Runs a step that may wait for other nodes, and ends that wait if the statement must stop. */
+  <T> T cancellable(Supplier<T> step) {
+    return services.engine().writesOnEveryNode()
+        ? RemoteWait.checking(activity().cancellation()::check, step)
+        : step.get();
   }
 }

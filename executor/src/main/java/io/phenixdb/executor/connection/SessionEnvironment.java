@@ -105,8 +105,8 @@ final class SessionEnvironment {
   /** Lets statements and other threads see the settings as they are now. */
   private void showSettings() {
     status.show(settings);
-    if (status.idleTransactionLimitMillis() > 0) {
-      services.registry().watchIdleTransactions();
+    if (status.idleTransactionLimitMillis() > 0 || status.transactionLimitMillis() > 0) {
+      services.registry().watchTransactions();
     }
     view = newView();
     values =

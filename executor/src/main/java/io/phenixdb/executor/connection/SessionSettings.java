@@ -34,6 +34,7 @@ final class SessionSettings {
   private long statementTimeoutMillis;
   private long lockTimeoutMillis;
   private long idleTransactionLimitMillis;
+  private long transactionLimitMillis;
   private long slowStatementMillis;
   private long workMemoryBytes;
   private int threads;
@@ -103,6 +104,8 @@ final class SessionSettings {
       case SettingDefinition.STATEMENT_TIMEOUT ->
           statementTimeoutMillis = Long.parseLong(get(setting));
       case SettingDefinition.LOCK_TIMEOUT -> lockTimeoutMillis = Long.parseLong(get(setting));
+      case SettingDefinition.TRANSACTION_TIMEOUT ->
+          transactionLimitMillis = Long.parseLong(get(setting));
       case SettingDefinition.IDLE_TRANSACTION_TIMEOUT ->
           idleTransactionLimitMillis = Long.parseLong(get(setting));
       case SettingDefinition.LOG_MIN_DURATION -> slowStatementMillis = Long.parseLong(get(setting));
@@ -146,6 +149,10 @@ final class SessionSettings {
   /** How long an open transaction may be idle; 0 means any time. */
   long idleTransactionLimitMillis() {
     return idleTransactionLimitMillis;
+  }
+
+  long transactionLimitMillis() {
+    return transactionLimitMillis;
   }
 
   /** 0 means no limit. */

@@ -19,6 +19,7 @@ final class SessionStatus implements SessionInfo {
   private volatile boolean inTransaction;
   private volatile long transactionMillis;
   private volatile long idleTransactionLimitMillis;
+  private volatile long transactionLimitMillis;
   private volatile String isolationText = IsolationNames.text(IsolationLevel.SNAPSHOT);
 
   SessionStatus(EmbeddedSession session, Clock clock) {
@@ -46,6 +47,7 @@ final class SessionStatus implements SessionInfo {
 
   void show(SessionSettings settings) {
     idleTransactionLimitMillis = settings.idleTransactionLimitMillis();
+    transactionLimitMillis = settings.transactionLimitMillis();
     applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
   }
 
@@ -86,6 +88,11 @@ final class SessionStatus implements SessionInfo {
   @Override
   public long idleTransactionLimitMillis() {
     return idleTransactionLimitMillis;
+  }
+
+  @Override
+  public long transactionLimitMillis() {
+    return transactionLimitMillis;
   }
 
   @Override

@@ -203,9 +203,10 @@ final class StatementExecutor {
         case ModificationBody modification -> {
           CompiledModification change = modification.modification();
           ModifyResult result =
-              change.run(
-                  statement.context(
-                      parameters, statement.profile(change.plan(), plan.corrections())));
+              statement.cancellable(() ->
+                  change.run(
+                      statement.context(
+                          parameters, statement.profile(change.plan(), plan.corrections()))));
           statement.addRows(Math.max(0, result.updateCount()));
           statement.succeeded(turn);
           yield new StoredResult(
@@ -258,6 +259,7 @@ final class StatementExecutor {
   private RunningStatement start(
       PreparedPlan plan, Cancellation cancellation, WriterTurns.Turn turn) {
     session.gate().countStatement();
+    services.registry().activity().touchForClient();
     Instant now = services.clock().instant();
     StatementActivity activity =
         new StatementActivity(plan.sql(), now.toEpochMilli(), cancellation);

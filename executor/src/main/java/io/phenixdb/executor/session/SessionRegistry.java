@@ -3,6 +3,7 @@ package io.phenixdb.executor.session;
 import io.phenixdb.executor.expression.lock.LockMonitor;
 import io.phenixdb.executor.expression.notification.Channels;
 import io.phenixdb.executor.session.token.TokenSessions;
+import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The sessions of a database. Thread-safe. */
 public final class SessionRegistry {
+  private final Activity activity = new Activity();
   private final Channels channels = new Channels();
   private final LockMonitor locks = new LockMonitor();
   private final ExportedSnapshots snapshots = new ExportedSnapshots();
@@ -25,7 +27,7 @@ public final class SessionRegistry {
   /** The registries of the databases of the server, by their names; all share the map. */
   private final Map<String, SessionRegistry> databases;
 
-  private final IdleTransactions idleTransactions;
+  private final TransactionTimeouts timeouts;
   private final TokenSessions tokens;
 
   /**
@@ -41,7 +43,7 @@ public final class SessionRegistry {
       AtomicLong lastId, Map<String, SessionRegistry> databases, Runnable onFailure) {
     this.lastId = lastId;
     this.databases = databases;
-    this.idleTransactions = new IdleTransactions(this, new Scheduler(onFailure));
+    this.timeouts = new TransactionTimeouts(this, new Scheduler(onFailure));
     this.tokens = new TokenSessions(new Scheduler(onFailure));
   }
 
@@ -83,6 +85,11 @@ public final class SessionRegistry {
   /** How many sessions a database of the server has. */
   public int countOf(String database) {
     return databases.get(database) instanceof SessionRegistry other ? other.size() : 0;
+  }
+
+  /** The use of the database by statements. */
+  public Activity activity() {
+    return activity;
   }
 
   /** Who holds locks, and who waits. */
@@ -136,9 +143,9 @@ public final class SessionRegistry {
     return sessions.get(id);
   }
 
-  /** A session has limited how long its transaction may be idle. */
-  public void watchIdleTransactions() {
-    idleTransactions.watch();
+  /** A session has limited how long its transactions may take or be idle. */
+  public void watchTransactions() {
+    timeouts.watch();
   }
 
   /** Cancels what a session runs; false when there is no such session. */
@@ -174,6 +181,9 @@ public final class SessionRegistry {
 
     /** How long an open transaction may be idle in milliseconds; 0 for any time. */
     long idleTransactionLimitMillis();
+
+    /** How long a transaction may take in milliseconds; 0 for any time. */
+    long transactionLimitMillis();
 
     /** The level of the current transaction, or of the next one. */
     String isolationText();

@@ -21,7 +21,7 @@ final class IgnoredSettings {
       max_parallel_maintenance_workers=2 max_parallel_workers_per_gather=2
       min_parallel_index_scan_size=512kB min_parallel_table_scan_size=8MB parallel_setup_cost=1000
       parallel_tuple_cost=0.1 plan_cache_mode=auto random_page_cost=4 seq_page_cost=1
-      synchronize_seqscans=on temp_buffers=8MB transaction_timeout=0 vacuum_cost_delay=0
+      synchronize_seqscans=on temp_buffers=8MB vacuum_cost_delay=0
       xmloption=content
       """;
 

@@ -33,6 +33,7 @@ public record SettingDefinition(
   public static final String STATEMENT_TIMEOUT = "statement_timeout";
   public static final String LOCK_TIMEOUT = "lock_timeout";
   public static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout";
+  public static final String TRANSACTION_TIMEOUT = "transaction_timeout";
   public static final String SYNCHRONOUS_COMMIT = "synchronous_commit";
   public static final String TIME_ZONE = "timezone";
   public static final String DATE_STYLE = "datestyle";
@@ -94,6 +95,7 @@ public record SettingDefinition(
           STATEMENT_TIMEOUT,
           LOCK_TIMEOUT,
           IDLE_TRANSACTION_TIMEOUT,
+          TRANSACTION_TIMEOUT,
           SYNCHRONOUS_COMMIT,
           TIME_ZONE,
           LOG_MIN_DURATION,
@@ -167,6 +169,11 @@ public record SettingDefinition(
             "Milliseconds that a transaction may be idle before its session is ended; 0 means any"
                 + " time.",
             value -> Long.toString(durationMillis(IDLE_TRANSACTION_TIMEOUT, value))),
+        new SettingDefinition(
+            TRANSACTION_TIMEOUT,
+            "0",
+            "Milliseconds that a transaction may take before its session is ended; 0 means any time.",
+            value -> Long.toString(durationMillis(TRANSACTION_TIMEOUT, value))),
         new SettingDefinition(
             LOG_MIN_DURATION,
             "1000",

@@ -92,4 +92,27 @@ class SessionsTest extends BothUrls {
       assertEquals("false", one(other, "SELECT pg_cancel_backend(" + id + ")"));
     }
   }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void aSessionWhoseTransactionTakesTooLongIsEnded(String url) throws SQLException {
+    for (boolean autoCommit : List.of(false, true)) {
+      try (Connection slow = DriverManager.getConnection(url)) {
+        one(slow, "SELECT 1");
+        run(slow, "SET transaction_timeout = '200ms'");
+        slow.setAutoCommit(autoCommit);
+        assertThrows(
+            SQLException.class,
+            () -> {
+              while (true) {
+                one(slow, autoCommit ? "SELECT pg_sleep(1000)" : "SELECT id FROM job");
+              }
+            });
+        while (slow.isValid(10)) {
+          Thread.onSpinWait();
+        }
+        assertEnded(slow, "than transaction_timeout");
+      }
+    }
+  }
 }

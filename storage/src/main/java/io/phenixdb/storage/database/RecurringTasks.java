@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.database.learning.EdgeLearner;
+import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,12 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
     Scheduler background = engine.background();
     StorageDatabase.Parts parts = engine.parts();
     Maintenance maintenance = engine.maintenance();
+    Activity activity = engine.state().snapshots().activity();
     boolean first = parts.shard().number() == 0;
-    background.repeat(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, maintenance::maintainRows);
-    background.repeat("key-merges", KEY_MERGE_PAUSE_MILLIS, parts.checkpointer()::maintainKeys);
-    background.repeat(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, engine::maintainIndexes);
+    background.poll(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, activity, maintenance::maintainRows);
+    background.poll(
+        "key-merges", KEY_MERGE_PAUSE_MILLIS, activity, parts.checkpointer()::maintainKeys);
+    background.poll(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, activity, engine::maintainIndexes);
     JournalFeeder journal = parts.journal();
     if (journal != null) {
       background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
@@ -34,9 +37,10 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
     }
     EdgeLearner learner = parts.learner();
     if (learner != null) {
-      background.repeat(
+      background.poll(
           "learning",
           LEARNING_PAUSE_MILLIS,
+          activity,
           () -> {
             if (engine.mayWrite()) {
               learner.run();
@@ -48,13 +52,13 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
     if (first && parts.encryption().hasToken()) {
       background.repeat("vault-token", TOKEN_PAUSE_MILLIS, parts.encryption()::renewToken);
     }
-    background.repeat("heat", HEAT_PAUSE_MILLIS, engine::followHeat);
+    background.poll("heat", HEAT_PAUSE_MILLIS, activity, engine::followHeat);
     if (first || parts.log().isShared()) {
       background.repeat("tiers", POLICY_PAUSE_MILLIS, engine.tiering()::applyPolicies);
     }
     background.repeat("keys", KEYS_PAUSE_MILLIS, maintenance::saveKeys);
     if (remote != null) {
-      background.repeat("remote-tiers", REMOTE_PAUSE_MILLIS, remote::run);
+      background.poll("remote-tiers", REMOTE_PAUSE_MILLIS, activity, remote::run);
     }
   }
 }

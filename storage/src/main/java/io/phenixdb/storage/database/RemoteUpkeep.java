@@ -46,6 +46,7 @@ final class RemoteUpkeep {
     if (places.isEmpty()) {
       return;
     }
+    state.snapshots().activity().touch(); // Deletions become due with time.
     places.claim();
     storeWaiting();
     places.deleteGone();

@@ -178,9 +178,10 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   @Override
   public void whenLeading(Consumer<Catalog> action) {
-    background.repeat(
+    background.poll(
         "leading",
         LEADING_PAUSE_MILLIS,
+        state.snapshots().activity(),
         () -> {
           Catalog before = foundCatalog;
           if (before != null && mayWrite()) {
@@ -362,8 +363,10 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     }
     parts
         .log()
-        .onRoleChange((role, epoch) ->
-            foundCatalog = role == Role.LEADER ? state.published().catalog() : null);
+        .onRoleChange((role, epoch) -> {
+          foundCatalog = role == Role.LEADER ? state.published().catalog() : null;
+          state.snapshots().activity().touch();
+        });
     warmStart = heatWatch.load();
     if (options.background()) {
       background.finish("warm-start", warmStart::step);

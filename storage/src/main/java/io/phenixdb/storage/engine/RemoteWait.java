@@ -3,8 +3,8 @@ package io.phenixdb.storage.engine;
 import java.util.function.Supplier;
 
 /**
- * What a thread asks again and again while it waits for an object store: whether the statement that
- * it works for has been cancelled or has run out of time. Stateless.
+ * Lets a wait for an object store or another node end when its statement is cancelled or times out.
+ * Stateless.
  */
 public final class RemoteWait {
   private static final ScopedValue<Runnable> CHECK = ScopedValue.newInstance();
@@ -25,5 +25,14 @@ public final class RemoteWait {
     if (CHECK.isBound()) {
       CHECK.get().run();
     }
+  }
+
+  /** Work for another thread, which makes the checks of this one. */
+  public static <T> Supplier<T> inherited(Supplier<T> work) {
+    if (!CHECK.isBound()) {
+      return work;
+    }
+    Runnable check = CHECK.get();
+    return () -> checking(check, work);
   }
 }

@@ -103,7 +103,7 @@ public final class TierMirrors implements AutoCloseable {
     return engine.encryption() != null;
   }
 
-  /** Has a thread of its own bring them up to date from now on. */
+  /** Starts updating them in the background. */
   public void start() {
     if (folder != null) {
       scheduler.schedule(

@@ -3,7 +3,7 @@ package io.phenixdb.storage.runtime.schedule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the 1st, 2nd, 4th, 8th... repetition of a task's failure. Confined to the task's thread. */
+/** Logs the 1st, 2nd, 4th, 8th... repetition of a task's failure. Used by one run at a time. */
 final class FailureLog {
   private static final Logger LOGGER = LoggerFactory.getLogger(Scheduler.class);
 

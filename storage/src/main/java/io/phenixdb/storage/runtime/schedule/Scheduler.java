@@ -1,24 +1,31 @@
 package io.phenixdb.storage.runtime.schedule;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs periodic background tasks, each on its own thread. Every failure, including an {@link
- * Error}, is counted and logged, and the task runs again after its pause. Thread-safe.
+ * Runs periodic background tasks on the threads of the process. The runs of one task never overlap.
+ * Every failure, including an {@link Error}, is counted and logged, and the task runs again after
+ * its pause. Thread-safe.
  */
 public final class Scheduler implements AutoCloseable {
+  /** A poll that takes longer has found work, and may have left some. */
+  private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** Backoffs end at multiples of about a second, so that idle databases share their wakeups. */
+  private static final long BACKOFF_ALIGNMENT = (1L << 30) - 1;
+
   private final Runnable onFailure;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
-  private final Set<String> hurried = new HashSet<>();
+  private final Set<Job> jobs = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /** A task that chooses its own pauses. */
@@ -47,75 +54,168 @@ public final class Scheduler implements AutoCloseable {
    * @param pause before the first run, and after a run that failed
    */
   public void schedule(String name, Duration pause, Task task) {
-    start(name, pause, pause, task);
+    new Job(name, pause, task, null).start(pause);
+  }
+
+  /**
+   * As {@link #schedule}, for a task that looks for work. It backs off while a database is idle.
+   */
+  public void poll(String name, Duration pause, Activity activity, Task task) {
+    new Job(name, pause, task, activity).start(pause);
+  }
+
+  /** The same with a fixed pause. */
+  public void poll(String name, long pauseMillis, Activity activity, Runnable task) {
+    poll(name, Duration.ofMillis(pauseMillis), activity, withPause(pauseMillis, task));
   }
 
   /** Starts a task that runs with a fixed pause. */
   public void repeat(String name, long pauseMillis, Runnable task) {
+    schedule(name, Duration.ofMillis(pauseMillis), withPause(pauseMillis, task));
+  }
+
+  private static Task withPause(long pauseMillis, Runnable task) {
     Duration pause = Duration.ofMillis(pauseMillis);
-    schedule(
-        name,
-        pause,
-        hurried -> {
-          task.run();
-          return pause;
-        });
+    return _ -> {
+      task.run();
+      return pause;
+    };
   }
 
   /** Starts a task that runs without pauses until it returns false. */
   public void finish(String name, BooleanSupplier step) {
-    start(
-        name,
-        Duration.ZERO,
-        Duration.ofSeconds(1),
-        hurried -> step.getAsBoolean() ? Duration.ZERO : null);
+    new Job(name, Duration.ofSeconds(1), _ -> step.getAsBoolean() ? Duration.ZERO : null, null)
+        .start(Duration.ZERO);
   }
 
-  private void start(String name, Duration firstPause, Duration retryPause, Task task) {
-    Thread thread =
-        Thread.ofPlatform()
-            .daemon()
-            .name("phenix-" + name)
-            .unstarted(() -> run(name, firstPause, retryPause, task));
-    threads.add(thread);
-    thread.start();
-  }
+  /** A task and its next run. Its fields are guarded by the lock. */
+  private final class Job implements Runnable {
+    private final String name;
+    private final String threadName;
+    private final Duration retryPause;
+    private final Task task;
+    private final @Nullable Activity activity;
+    private final FailureLog log;
+    private final Runnable wake = () -> locked(this::advance);
+    private BackgroundThreads.@Nullable Timer timer;
+    private @Nullable Thread runner;
+    private boolean hurried;
+    private long workedNanos = System.nanoTime();
 
-  private void run(String name, Duration firstPause, Duration retryPause, Task task) {
-    FailureLog log = new FailureLog(name);
-    Duration pause = firstPause;
-    while (pause != null) {
-      boolean asked = await(name, pause);
-      if (closed) {
-        break;
+    Job(String name, Duration retryPause, Task task, @Nullable Activity activity) {
+      this.name = name;
+      this.threadName = "phenix-" + name;
+      this.retryPause = retryPause;
+      this.task = task;
+      this.activity = activity;
+      this.log = new FailureLog(name);
+    }
+
+    void start(Duration pause) {
+      locked(() -> {
+        if (!closed) {
+          jobs.add(this);
+          plan(System.nanoTime() + pause.toNanos());
+        }
+      });
+    }
+
+    private void plan(long dueNanos) {
+      BackgroundThreads.Timer next = BackgroundThreads.OF_PROCESS.runAt(dueNanos, this);
+      cancel();
+      timer = next;
+    }
+
+    void cancel() {
+      if (timer != null) {
+        timer.cancel();
+        timer = null;
       }
+    }
+
+    /** Ends the pause, if it is in one. */
+    void advance() {
+      if (timer != null) {
+        plan(System.nanoTime());
+      }
+    }
+
+    @Override
+    public void run() {
+      Thread thread = Thread.currentThread();
+      boolean asked;
+      lock.lock();
       try {
-        pause = task.run(asked);
+        if (timer == null) {
+          return;
+        }
+        cancel();
+        runner = thread;
+        asked = hurried;
+        hurried = false;
+      } finally {
+        lock.unlock();
+      }
+      String idleName = thread.getName();
+      thread.setName(threadName);
+      Duration pause = attempt(asked);
+      thread.setName(idleName);
+      while (!tryFinish(pause)) {
+        LockSupport.parkNanos(WORK_NANOS);
+      }
+    }
+
+    private @Nullable Duration attempt(boolean asked) {
+      long start = System.nanoTime();
+      try {
+        Duration pause = task.run(asked);
         log.succeeded();
+        long end = System.nanoTime();
+        workedNanos = asked || end - start > WORK_NANOS ? end : workedNanos;
+        return pause;
       } catch (Throwable failure) {
-        pause = retryPause;
+        workedNanos = System.nanoTime();
         if (!closed) {
           onFailure.run();
           log.failed(failure);
         }
+        return retryPause;
       }
     }
-    threads.remove(Thread.currentThread());
+
+    /** Plans the next run. Returns false if there is no memory for that at the moment. */
+    private boolean tryFinish(@Nullable Duration pause) {
+      lock.lock();
+      try {
+        if (pause == null || closed) {
+          jobs.remove(this);
+        } else {
+          plan(hurried ? System.nanoTime() : due(pause));
+        }
+        runner = null;
+        changed.signalAll();
+        return true;
+      } catch (OutOfMemoryError e) {
+        return false;
+      } finally {
+        lock.unlock();
+        var _ = Thread.interrupted(); // An interrupt was meant for this task alone.
+      }
+    }
+
+    private long due(Duration pause) {
+      long now = System.nanoTime();
+      long backoff =
+          activity == null ? 0 : Math.min(activity.backoffNanos(wake), now - workedNanos);
+      return now + pause.toNanos() + backoff
+          | (backoff > BACKOFF_ALIGNMENT ? BACKOFF_ALIGNMENT : 0);
+    }
   }
 
-  /** Waits for the pause to pass; returns whether {@link #hurry} was called. */
-  private boolean await(String name, Duration pause) {
+  private void locked(Runnable action) {
     lock.lock();
     try {
-      long nanos = pause.toNanos();
-      while (!closed && nanos > 0 && !hurried.contains(name)) {
-        try {
-          nanos = changed.awaitNanos(nanos);
-        } catch (InterruptedException e) {
-          continue; // Only close() ends a task.
-        }
-      }
-      return hurried.remove(name);
+      action.run();
     } finally {
       lock.unlock();
     }
@@ -123,18 +223,19 @@ public final class Scheduler implements AutoCloseable {
 
   /** Runs a task now, or once more if it is running. */
   public void hurry(String name) {
-    lock.lock();
-    try {
-      hurried.add(name);
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    locked(() -> {
+      for (Job job : jobs) {
+        if (job.name.equals(name) && !job.hurried) {
+          job.hurried = true;
+          job.advance();
+        }
+      }
+    });
   }
 
   /** Whether there are tasks and the scheduler is not closed. */
   public boolean isRunning() {
-    return !closed && !threads.isEmpty();
+    return !closed && !jobs.isEmpty();
   }
 
   /** Whether {@link #close} was called; a long task should then return early. */
@@ -145,24 +246,26 @@ public final class Scheduler implements AutoCloseable {
   /** Stops all tasks and waits for the runs in progress. */
   @Override
   public void close() {
-    stop();
-    threads.forEach(Scheduler::join);
+    locked(() -> stop(false));
   }
 
   /** Like {@link #close}, but interrupts the runs in progress. */
   public void closeNow() {
-    stop();
-    threads.forEach(Thread::interrupt);
-    close();
+    locked(() -> stop(true));
   }
 
-  private void stop() {
-    lock.lock();
-    try {
-      closed = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+  private void stop(boolean interrupts) {
+    closed = true;
+    for (Job job : jobs) {
+      job.cancel();
+      if (job.runner == null) {
+        jobs.remove(job);
+      } else if (interrupts) {
+        job.runner.interrupt();
+      }
+    }
+    while (!jobs.isEmpty()) {
+      changed.awaitUninterruptibly();
     }
   }
 

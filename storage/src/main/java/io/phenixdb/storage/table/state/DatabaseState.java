@@ -277,6 +277,7 @@ public final class DatabaseState {
 
   /** Performs a commit's effects and publishes them. */
   public void apply(CommitEffects effects) {
+    snapshots.activity().touch();
     if (--appliesUntilLook < 0) {
       oldestSnapshot = snapshots.oldest(published.timestamp());
       appliesUntilLook = APPLIES_PER_LOOK;

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table.state;
 
+import io.phenixdb.storage.runtime.schedule.Activity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class SnapshotRegistry {
   private final Set<Pin> pins = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong sequence = new AtomicLong();
+  private final Activity activity = new Activity();
   private final AtomicLong rewinds = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
@@ -96,6 +98,7 @@ public final class SnapshotRegistry {
    *     that this snapshot sees can be collected in between
    */
   public Pin pin(LongSupplier published) {
+    activity.touchForClient();
     Pin pin = new Pin(sequence.incrementAndGet());
     if (slots.get(pin.slot) != null || !slots.compareAndSet(pin.slot, null, pin)) {
       pins.add(pin);
@@ -137,9 +140,15 @@ public final class SnapshotRegistry {
 
   /** Ends a snapshot. */
   public void unpin(Pin pin) {
+    activity.touchForClient();
     if (!slots.compareAndSet(pin.slot, pin, null)) {
       pins.remove(pin);
     }
+  }
+
+  /** The use of the database, which includes the start and the end of each snapshot. */
+  public Activity activity() {
+    return activity;
   }
 
   /** Number of live snapshots. */

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +76,47 @@ class SchedulerTest {
     scheduler.closeNow();
     assertFalse(scheduler.isRunning());
     assertEquals(0, failures.get());
+  }
+
+  @Test
+  void tasksShareThreadsAndABlockedOneDelaysNoOther() {
+    CompletableFuture<Boolean> release = new CompletableFuture<>();
+    for (int i = 0; i < 20; i++) {
+      scheduler.finish("blocked", release::join);
+    }
+    Set<Thread> threads = new HashSet<>();
+    for (int i = 0; i < 500; i++) {
+      CompletableFuture<Thread> ran = new CompletableFuture<>();
+      scheduler.schedule(
+          "test",
+          Duration.ZERO,
+          _ -> {
+            ran.complete(Thread.currentThread());
+            return Duration.ofDays(1);
+          });
+      threads.add(ran.join());
+    }
+    release.complete(false);
+    assertTrue(threads.size() < 100, threads.size() + " threads");
+  }
+
+  @Test
+  void activityEndsTheBackoffOfAnIdleDatabase() {
+    AtomicLong nanos = new AtomicLong();
+    Activity activity = new Activity(nanos::get);
+    AtomicInteger woken = new AtomicInteger();
+    assertEquals(0, activity.backoffNanos(woken::incrementAndGet));
+    nanos.set(Duration.ofHours(1).toNanos());
+    CompletableFuture<Long> backoff = new CompletableFuture<>();
+    scheduler.finish(
+        "test",
+        () -> {
+          activity.touchForClient();
+          return !backoff.complete(activity.backoffNanos(woken::incrementAndGet));
+        });
+    assertEquals(Duration.ofMinutes(1).toNanos(), backoff.join());
+    activity.touchForClient();
+    assertEquals(1, woken.get());
+    assertEquals(0, activity.backoffNanos(woken::incrementAndGet));
   }
 }
