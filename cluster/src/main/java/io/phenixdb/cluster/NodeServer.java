@@ -177,12 +177,12 @@ final class NodeServer implements AutoCloseable {
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, true);
     // A database is copied by NodeService, not as a file of the log.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
+    // Ratis counts only entries. RetainedEntries asks for all snapshots but the one at closing.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, options.keptEntries());
+    RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Long.MAX_VALUE);
     RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    RaftServerConfigKeys.Log.setPurgeGap(properties, options.keptEntries());
-    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, options.keptEntries());
+    RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     return properties;
   }
 
@@ -239,6 +239,7 @@ final class NodeServer implements AutoCloseable {
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("512KB"));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     // Else each commit is followed by a second synced entry that holds only the commit index.
+    // Shard 0 takes this over in its next term, so nothing may rely on those entries.
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     machine = shardMachine;
     try {
@@ -246,6 +247,9 @@ final class NodeServer implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       shardMachine.abandon();
       throw unreadable(options, rootOf(e));
+    } finally {
+      // Every group reads this one again at each election.
+      RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MOST_AT_ONCE);
     }
   }
 

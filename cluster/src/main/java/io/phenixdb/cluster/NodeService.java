@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,10 @@ final class NodeService {
   /** Answers a {@link ShardRequest}. */
   static final MethodDescriptor<byte[], byte[]> SHARDS =
       method("Shards", MethodDescriptor.MethodType.UNARY);
+
+  /** Answers a {@link Failover.Ballot}. */
+  static final MethodDescriptor<byte[], byte[]> BALLOT =
+      method("Ballot", MethodDescriptor.MethodType.UNARY);
 
   /** A channel of {@link ServiceChannels}. */
   static final MethodDescriptor<byte[], byte[]> SERVICE =
@@ -130,6 +135,7 @@ final class NodeService {
   ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder("io.phenixdb.Node")
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(this::answerStatus))
+        .addMethod(BALLOT, ServerCalls.asyncUnaryCall(this::answerBallot))
         .addMethod(CHANNEL, ServerCalls.asyncBidiStreamingCall(this::answerCall))
         .addMethod(SHARDS, ServerCalls.asyncUnaryCall(this::answerShards))
         .addMethod(SERVICE, ServerCalls.asyncBidiStreamingCall(this::answerService))
@@ -157,6 +163,19 @@ final class NodeService {
   /** The replica of a shard is closed. */
   void withdraw(int shard) {
     sources.remove(shard);
+  }
+
+  /** The open replicas. */
+  Collection<NodeSource> sources() {
+    return sources.values();
+  }
+
+  private void answerBallot(byte[] request, StreamObserver<byte[]> to) {
+    to.onNext(
+        sources.get(Request.of(request).shard()) instanceof NodeSource replica
+            ? Failover.answer(replica)
+            : new byte[0]);
+    to.onCompleted();
   }
 
   private void answerShards(byte[] request, StreamObserver<byte[]> to) {

@@ -24,6 +24,7 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
@@ -78,10 +79,31 @@ final class PeerClient implements AutoCloseable {
 
   /** Sends an encoded {@link ShardRequest}. Cancelling the future gives up the call. */
   CompletableFuture<byte[]> send(byte[] request, Duration timeout) {
+    return send(NodeService.SHARDS, request, timeout);
+  }
+
+  CompletableFuture<byte[]> askBallot(Duration timeout) {
+    reconnect();
+    return send(NodeService.BALLOT, request(""), timeout);
+  }
+
+  boolean answersWithin(Duration timeout) {
+    return send(NodeService.STATUS, request(""), timeout)
+        .handle((_, failure) -> failure == null)
+        .join();
+  }
+
+  /** Starts connecting if it is not. */
+  boolean isConnected() {
+    return channel.getState(true) == ConnectivityState.READY;
+  }
+
+  private CompletableFuture<byte[]> send(
+      MethodDescriptor<byte[], byte[]> method, byte[] request, Duration timeout) {
     var call =
         ClientCalls.futureUnaryCall(
             channel.newCall(
-                NodeService.SHARDS,
+                method,
                 CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)),
             request);
     CompletableFuture<byte[]> reply = new CompletableFuture<>();

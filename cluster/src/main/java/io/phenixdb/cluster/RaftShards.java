@@ -90,6 +90,10 @@ final class RaftShards implements ShardHosting {
     started = true;
     parts.replicas().start();
     background.repeat(
+        "failover",
+        Failover.PAUSE_MILLIS,
+        () -> Failover.check(parts.host().server().service().sources()));
+    background.repeat(
         "shard-polls",
         POLL_MILLIS,
         () -> {

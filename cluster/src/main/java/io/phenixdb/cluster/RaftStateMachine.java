@@ -20,10 +20,12 @@ import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -58,6 +60,8 @@ final class RaftStateMachine extends BaseStateMachine {
   /** A node that is being added gets one notice, or some when it is slow to answer. */
   private static final int MOST_NOTICES = 10;
 
+  private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
+
   private final SimpleStateMachineStorage notes = new SimpleStateMachineStorage();
   private final SharedLog.Reader reader;
   private final Membership membership;
@@ -72,6 +76,11 @@ final class RaftStateMachine extends BaseStateMachine {
   private volatile RaftServer.@Nullable Division division;
   private volatile boolean failed;
   private long bytesSinceNote;
+  private final RetainedEntries retention;
+
+  /** What Ratis takes for the index of the latest snapshot, which must not fall. */
+  private long purgeIndex = RaftLog.INVALID_LOG_INDEX;
+
   private volatile String nodes = "";
 
   /** What becomes of the node. */
@@ -101,6 +110,7 @@ final class RaftStateMachine extends BaseStateMachine {
     this.reader = reader;
     this.membership = membership;
     this.fate = fate;
+    this.retention = new RetainedEntries(membership.options().keptEntries());
   }
 
   @Override
@@ -129,6 +139,7 @@ final class RaftStateMachine extends BaseStateMachine {
     SnapshotInfo latest = notes.getLatestSnapshot();
     if (latest != null) {
       setLastAppliedTermIndex(latest.getTermIndex());
+      purgeIndex = latest.getIndex();
     }
   }
 
@@ -191,6 +202,9 @@ final class RaftStateMachine extends BaseStateMachine {
     times.applied(entry.getIndex());
     bytesSinceNote += entry.getSerializedSize();
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+    if (retention.applied(entry.getIndex(), entry.getSerializedSize())) {
+      Thread.startVirtualThread(this::requestSnapshot);
+    }
     fate.follows();
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
@@ -240,8 +254,33 @@ final class RaftStateMachine extends BaseStateMachine {
     return failed ? refusal() : CompletableFuture.completedFuture(Message.EMPTY);
   }
 
+  private void requestSnapshot() {
+    RaftServer server = getServer().join();
+    try {
+      server.snapshotManagement(
+          SnapshotManagementRequest.newCreate(
+              ClientId.randomId(), server.getId(), getGroupId(), 0, SNAPSHOT_TIMEOUT_MILLIS, 1));
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("the log is purged with the next snapshot: {}", e.toString());
+    }
+  }
+
+  /** Ratis purges the log up to the result, so that is before the entries that are retained. */
   @Override
   public long takeSnapshot() throws IOException {
+    long noted = noteDurableEntries();
+    long dispensable =
+        getLastAppliedTermIndex() instanceof TermIndex last
+            ? Math.min(noted, retention.lastDispensable(last.getIndex()))
+            : purgeIndex;
+    if (dispensable <= purgeIndex) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
+    purgeIndex = dispensable;
+    return dispensable;
+  }
+
+  private long noteDurableEntries() throws IOException {
     TermIndex last = getLastAppliedTermIndex();
     SnapshotInfo before = notes.getLatestSnapshot();
     long noted = before == null ? RaftLog.INVALID_LOG_INDEX : before.getIndex();

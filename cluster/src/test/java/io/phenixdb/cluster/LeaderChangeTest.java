@@ -135,4 +135,21 @@ class LeaderChangeTest {
       assertNotEquals("", state(session, lock("try_advisory_lock(1)")));
     }
   }
+
+  @Test
+  void withoutAQuorumStatementsTimeOutAndStaleReadsGoOn() throws IOException {
+    try (LocalNodes nodes = new LocalNodes(folder, 3, 4096)) {
+      start(nodes, true);
+      int last = nodes.leader();
+      Session current = connect(nodes);
+      Session stale = connect(nodes, "SET max_staleness = '1h'");
+      assertEquals(3, run(stale, "SELECT COUNT(*) FROM cart"));
+      nodes.close((last + 1) % 3);
+      nodes.close((last + 2) % 3);
+      run(current, "SET statement_timeout = '1s'");
+      LocalNodes.waitUntil(() -> state(current, "SELECT COUNT(*) FROM cart").equals("57014"));
+      LocalNodes.waitUntil(() -> state(current, "UPDATE cart SET id = id + 9").equals("57014"));
+      assertEquals(3, run(stale, "SELECT COUNT(*) FROM cart"));
+    }
+  }
 }

@@ -196,4 +196,25 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
     assertEquals(20, committed.join());
     assertEquals(before + 20, received(0));
   }
+
+  @Test
+  void notificationsSurviveAnOutageInTheirOrder() {
+    int sender = cluster.leadingNone(0);
+    List<String> sent = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
+    try (Session listener = cluster.connect(nodes.leader(), "LISTEN ticks");
+        Session session = cluster.connect(sender)) {
+      cluster.faults(sender).cut();
+      try {
+        sent.forEach(tick -> LocalNodes.run(session, "NOTIFY ticks, '" + tick + "'"));
+      } finally {
+        cluster.faults(sender).heal();
+      }
+      List<String> heard = new ArrayList<>();
+      LocalNodes.waitUntil(() -> {
+        listener.inbox().take(100, () -> {}).forEach(each -> heard.add(each.payload()));
+        return heard.size() >= sent.size();
+      });
+      assertEquals(sent, heard);
+    }
+  }
 }

@@ -81,6 +81,11 @@ final class Link implements NodeChannel.Receiver {
     channel = to;
   }
 
+  /** Whether the other node has missed a heartbeat. */
+  boolean isSilent() {
+    return silentBeats.get() > 2;
+  }
+
   boolean hasEnded() {
     return endReason != null;
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Mailbox {
+  private static final long POLL_MILLIS = 250;
+
   private final Link link;
   private final long id;
   private final boolean opener;
@@ -74,7 +78,12 @@ final class Mailbox {
     try {
       while (!(hasEnded() && inbox.isEmpty())) {
         try {
-          return inbox.take().orElse(null);
+          if (inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS) instanceof Optional<ByteReader> next) {
+            return next.orElse(null);
+          }
+          if (link.isSilent()) {
+            RemoteWait.check(); // Ends the conversation, which a node that responds is spared.
+          }
         } catch (InterruptedException e) {
           interrupted = true;
         }

@@ -66,7 +66,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final NodeCalls rpc;
   private final Peers peers;
   private volatile @Nullable Long observedAtNanos;
-  private volatile Consumer<byte[]> broadcasts = _ -> {};
+  private final Broadcasts broadcasts = new Broadcasts(this);
   private final ShardCoordinator coordinator;
   private final CompletableFuture<ShardTask.Decoder> tasks = new CompletableFuture<>();
 
@@ -101,6 +101,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     background.repeat("shard-recovery", IntentRecovery.SWEEP_MILLIS, recovery::sweep);
     background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
     background.repeat("shard-reads", FORWARD_READS_MILLIS, this::forwardReads);
+    background.repeat(
+        "shard-stale-reads", ClusterSnapshots.REFRESH_MILLIS, snapshots::refreshShared);
   }
 
   /** Sends the reads that graphs learn from to the leader of shard 0, which runs the learner. */
@@ -173,17 +175,17 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     new FollowerReads(this).await(replica, timestamp);
   }
 
-  /** Sends a message to the other nodes that respond, and waits briefly until they have it. */
+  /** Sends a message to the other nodes, and waits briefly until they have it. */
   public void broadcast(byte[] message) {
-    peers.askAll(peer -> peer != answers && peer.deliver(message));
+    broadcasts.send(message);
   }
 
   /** Names who takes the messages that other nodes broadcast. */
   public void onBroadcast(Consumer<byte[]> receiver) {
-    broadcasts = receiver;
+    broadcasts.receiveWith(receiver);
   }
 
-  Consumer<byte[]> broadcasts() {
+  Broadcasts broadcasts() {
     return broadcasts;
   }
 

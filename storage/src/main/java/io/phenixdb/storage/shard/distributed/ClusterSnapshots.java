@@ -1,6 +1,5 @@
 package io.phenixdb.storage.shard.distributed;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.error.DatabaseException;
@@ -28,8 +27,8 @@ final class ClusterSnapshots {
   /** How long shard 0 is not asked again after it has failed to answer. */
   private static final long BACKOFF_MILLIS = 500;
 
-  /** How long stale reads share a snapshot at most. */
-  private static final long MAX_SHARED_MILLIS = 1_000;
+  /** The interval of {@link #refreshShared}. */
+  static final long REFRESH_MILLIS = 1_000;
 
   private final ClusterNode node;
   private final AtomicLong lastCommit = new AtomicLong();
@@ -38,6 +37,11 @@ final class ClusterSnapshots {
 
   // Guarded by this object.
   private @Nullable Timed<Published> shared;
+  private @Nullable Timed<Published> replaced;
+
+  /** For how many milliseconds after its read the most tolerant reader shares a snapshot. */
+  private Timed<Long> allowance = new Timed<>(0L, System.nanoTime());
+
   private long leasedUntil;
   private int catalogChanges;
 
@@ -70,16 +74,50 @@ final class ClusterSnapshots {
     }
     long nanos = System.nanoTime();
     Published fresh = take();
-    synchronized (this) {
-      shared = new Timed<>(fresh, nanos);
-    }
+    share(new Timed<>(fresh, nanos));
     return fresh;
   }
 
+  private synchronized void share(Timed<Published> snapshot) {
+    if (shared == null || shared.value().timestamp() <= snapshot.value().timestamp()) {
+      replaced = shared;
+      shared = snapshot;
+    }
+  }
+
   private synchronized @Nullable Published shared(long millis) {
-    return shared != null && shared.isYoungerThan(Math.min(millis, MAX_SHARED_MILLIS))
-        ? shared.value()
-        : null;
+    long now = System.nanoTime();
+    if (millis >= allowance.value() - TimeUnit.NANOSECONDS.toMillis(now - allowance.nanos())) {
+      allowance = new Timed<>(millis, now);
+    }
+    if (shared == null || !shared.isYoungerThan(millis)) {
+      return null;
+    }
+
+    return shared.value();
+  }
+
+  private synchronized boolean hasStaleReaders() {
+    return allowance.isYoungerThan(allowance.value());
+  }
+
+  /**
+   * Replaces the snapshot of stale reads with a new one that the leaders have confirmed. Without a
+   * quorum the old one stays, and serves for as long as a reader tolerates its age.
+   */
+  void refreshShared() {
+    if (!hasStaleReaders()) {
+      return;
+    }
+    long nanos = System.nanoTime();
+    try {
+      Published fresh = take();
+      node.participants()
+          .forEach(replica -> new FollowerReads(node).prepare(replica, fresh.timestamp()));
+      share(new Timed<>(fresh, nanos));
+    } catch (DatabaseException unavailable) {
+      // The next call tries again.
+    }
   }
 
   private Published take() {
@@ -163,9 +201,15 @@ final class ClusterSnapshots {
 
   /** The oldest snapshot that this node uses, or may still hand out. */
   synchronized long oldest() {
+
+    if (shared != null
+        && !shared.isYoungerThan(REFRESH_MILLIS + (hasStaleReaders() ? allowance.value() : 0))) {
+      shared = null;
+    }
     // A transaction pins a shared snapshot just after it has got it.
-    boolean inUse = shared != null && shared.isYoungerThan(2 * MAX_SHARED_MILLIS);
-    long bound = inUse ? requireNonNull(shared).value().timestamp() : node.clock().now();
+    Timed<Published> inUse = replaced != null ? replaced : shared;
+    replaced = null;
+    long bound = inUse != null ? inUse.value().timestamp() : node.clock().now();
     return node.home().state().snapshots().oldestPinned(bound);
   }
 }

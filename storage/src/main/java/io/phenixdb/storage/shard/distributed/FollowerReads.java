@@ -32,6 +32,11 @@ record FollowerReads(ClusterNode node) {
     }
   }
 
+  /** Lets a replica serve a snapshot without its leader, unless it lags. */
+  void prepare(ShardParticipant replica, long snapshot) {
+    var _ = catchUp(replica, snapshot, Peers.BRIEF_MILLIS);
+  }
+
   /** Waits until a replica can serve a snapshot; 55000 if it lags too far. */
   void await(ShardParticipant replica, long snapshot) {
     if (!catchUp(replica, snapshot, QuorumWait.LIMIT_MILLIS)) {

@@ -59,6 +59,10 @@ interface PeerService {
   @MethodId(-1770220319)
   boolean deliver(byte[] message);
 
+  /** Takes consecutive messages of a stream of broadcasts, and returns true. */
+  @MethodId(2301)
+  boolean deliverInOrder(String stream, long firstNumber, List<byte[]> messages);
+
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
@@ -89,7 +93,13 @@ interface PeerService {
 
     @Override
     public boolean deliver(byte[] message) {
-      node.broadcasts().accept(message);
+      node.broadcasts().receive(message);
+      return true;
+    }
+
+    @Override
+    public boolean deliverInOrder(String stream, long firstNumber, List<byte[]> messages) {
+      node.broadcasts().receive(stream, firstNumber, messages);
       return true;
     }
 

@@ -1,12 +1,14 @@
 package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.engine.NodeCalls;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.state.QuorumWait;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -57,7 +59,8 @@ public final class Peers {
     long start = System.nanoTime();
     long end = start + TimeUnit.MILLISECONDS.toNanos(QuorumWait.LIMIT_MILLIS);
     while (System.nanoTime() - end < 0) {
-      T result = nodes.leader(shard) instanceof String leader ? attempt.apply(leader) : null;
+      String leader = nodes.leader(shard);
+      T result = leader != null ? attempt.apply(leader) : null;
       if (result != null) {
         return result;
       }
@@ -66,7 +69,11 @@ public final class Peers {
         throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is being closed");
       }
       // New leaders announce themselves. Frequent retries would take the CPU from their elections.
-      LockSupport.parkNanos(Math.max(RETRY_NANOS, (System.nanoTime() - start) / BACKOFF_DIVISOR));
+      long pause = Math.max(RETRY_NANOS, (System.nanoTime() - start) / BACKOFF_DIVISOR);
+      for (; pause > 0 && Objects.equals(leader, nodes.leader(shard)); pause -= RETRY_NANOS) {
+        RemoteWait.check();
+        LockSupport.parkNanos(RETRY_NANOS);
+      }
     }
     throw QuorumWait.unavailable("a leader of shard " + shard);
   }
@@ -134,7 +141,9 @@ public final class Peers {
     }
     List<CompletableFuture<T>> results =
         items.stream()
-            .map(item -> CompletableFuture.supplyAsync(() -> work.apply(item), threads))
+            .map(item ->
+                CompletableFuture.supplyAsync(
+                    RemoteWait.inherited(() -> work.apply(item)), threads))
             .toList();
     QuorumWait.join(CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)));
     return results.stream().map(CompletableFuture::join).toList();

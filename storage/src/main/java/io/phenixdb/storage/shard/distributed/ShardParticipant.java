@@ -1,6 +1,7 @@
 package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.shard.replication.CommitLedger;
@@ -115,6 +116,7 @@ final class ShardParticipant {
   private void await(CompletableFuture<?> future, long term) {
     while (!QuorumWait.completes(future, POLL_MILLIS)) {
       requireProgress(term);
+      RemoteWait.check();
     }
   }
 
