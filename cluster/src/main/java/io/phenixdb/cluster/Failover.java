@@ -9,10 +9,13 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -35,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a majority has lost the leader, the one with the longest log becomes a candidate.
  * </ol>
  *
- * <p>The election itself is Ratis's, so a mistake here costs only time. Stateless.
+ * <p>The election itself is Ratis's, so a mistake here costs only time. One thread at a time
+ * checks.
  */
 final class Failover {
   /** The interval of {@link #check}. */
@@ -44,7 +48,15 @@ final class Failover {
   private static final Duration BALLOT_TIMEOUT = Duration.ofMillis(300);
   private static final int CONNECT_MILLIS = 100;
 
-  private Failover() {}
+  private final Consumer<String> onDeposed;
+
+  /** Failed nodes that still lead a group. */
+  private final Set<Node> failed = new HashSet<>();
+
+  /** Tells a listener of each failed node once that leads none of this node's groups any more. */
+  Failover(Consumer<String> onDeposed) {
+    this.onDeposed = onDeposed;
+  }
 
   /** The end of the log of a follower that has lost the leader of its last entry's term. */
   record Ballot(String node, long term, long lastIndex) {
@@ -110,16 +122,21 @@ final class Failover {
   }
 
   /** Checks the leaders of some replicas. */
-  static void check(Collection<NodeSource> replicas) {
+  void check(Collection<NodeSource> replicas) {
     Map<Node, List<Follower>> byLeader =
         replicas.stream()
             .flatMap(source -> Follower.of(source).stream())
             .collect(Collectors.groupingBy(Follower::leader));
-    for (List<Follower> followers : byLeader.values()) {
-      if (hasFailed(followers.getFirst())) {
+    failed.stream().filter(node -> !byLeader.containsKey(node)).map(Node::id).forEach(onDeposed);
+    Set<Node> before = Set.copyOf(failed);
+    failed.clear();
+    byLeader.forEach((leader, followers) -> {
+      if (before.contains(leader) && followers.stream().allMatch(Follower::hearsNothing)
+          || hasFailed(followers)) {
+        failed.add(leader);
         followers.forEach(Failover::campaign);
       }
-    }
+    });
   }
 
   /** The encoded ballot of a replica; empty while it has a leader. */
@@ -131,7 +148,8 @@ final class Failover {
         .orElse(new byte[0]);
   }
 
-  private static boolean hasFailed(Follower follower) {
+  private static boolean hasFailed(List<Follower> followers) {
+    Follower follower = followers.getFirst();
     if (!(follower.connection(follower.leader) instanceof PeerClient leader)) {
       return false;
     }
@@ -141,9 +159,8 @@ final class Failover {
       }
       leader.reconnect();
     }
-    return follower.hearsNothing()
-        && !leader.answersWithin(Duration.ofMillis(follower.electionMillis() / 2))
-        && follower.hearsNothing();
+    return followers.stream().anyMatch(Follower::hearsNothing)
+        && !leader.answersWithin(Duration.ofMillis(follower.electionMillis() / 2));
   }
 
   private static boolean refusesConnections(Node node) {

@@ -89,10 +89,11 @@ final class RaftShards implements ShardHosting {
     parts.host().server().service().serve(parts.service());
     started = true;
     parts.replicas().start();
+    Failover failover = new Failover(directory::noteFailure);
     background.repeat(
         "failover",
         Failover.PAUSE_MILLIS,
-        () -> Failover.check(parts.host().server().service().sources()));
+        () -> failover.check(parts.host().server().service().sources()));
     background.repeat(
         "shard-polls",
         POLL_MILLIS,

@@ -100,6 +100,12 @@ final class ShardDirectory {
             .toList();
   }
 
+  /** Takes a node for silent without waiting for its polls to time out. */
+  void noteFailure(String node) {
+    note(node, null, System.nanoTime());
+    onSilence.accept(node);
+  }
+
   /** Polls all nodes without waiting, unless that was done a moment ago. */
   void refresh() {
     long now = System.nanoTime();
