@@ -128,6 +128,7 @@ final class PublishedRowReader implements PointReader {
     if (recorder == null || !recorder.hasRoom()) {
       return;
     }
+    system.state().snapshots().activity().touchForClient();
     long[] rowsByTier = new long[Tier.values().length];
     rowsByTier[rows.foundTier().ordinal()] = 1;
     long[] rowIds = {rows.foundRowId()};

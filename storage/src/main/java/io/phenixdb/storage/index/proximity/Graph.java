@@ -135,11 +135,12 @@ final class Graph {
 
   /** Applies the changes of the store of which the graph was not told. O(rows). */
   void catchUp() {
-    nodes.rowIds(0).filter(rowId -> store.find(rowId) < 0).forEach(this::remove);
+
     float[] vector = new float[store.dimension()];
-    store
-        .rowIds()
-        .forEach(rowId -> {
+    nodes.compareWith(
+        store,
+        this::remove,
+        rowId -> {
           if (nodes.find(rowId) == Nodes.NONE && store.vectors().read(rowId, vector, 0)) {
             add(rowId, vector, 0);
           }

@@ -7,6 +7,7 @@ import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
@@ -41,6 +42,11 @@ final class Nodes {
   /** The row ids from one on, ascending. */
   LongStream rowIds(long from) {
     return byRow.rowIds(from);
+  }
+
+  /** See {@link VectorStore#compare}. */
+  void compareWith(VectorStore store, LongConsumer removed, LongConsumer added) {
+    store.compare(byRow, removed, added);
   }
 
   void add(long rowId) {

@@ -3,6 +3,7 @@ package io.phenixdb.storage.index.vector;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A growing array of row ids. One writer at a time, any number of readers. */
 public final class RowIdArray {
@@ -11,11 +12,11 @@ public final class RowIdArray {
   private static final int MASK = (1 << CHUNK_BITS) - 1;
 
   private volatile long[][] chunks = {};
-  private volatile int length;
+  private final AtomicInteger length = new AtomicInteger();
 
   /** A reader may use the elements below a length that it has read. */
   public int length() {
-    return length;
+    return length.get();
   }
 
   public long get(int index) {
@@ -30,8 +31,8 @@ public final class RowIdArray {
       chunks = more;
     }
     ELEMENT.setRelease(chunks[index >> CHUNK_BITS], index & MASK, rowId);
-    if (index == length) {
-      length = index + 1;
+    if (index == length.getPlain()) {
+      length.setRelease(index + 1);
     }
   }
 

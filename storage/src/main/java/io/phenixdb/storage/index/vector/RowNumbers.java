@@ -3,6 +3,8 @@ package io.phenixdb.storage.index.vector;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,9 @@ public final class RowNumbers {
   /** A leaf has each number plus one, and then the count of its rows. */
   private volatile int[][][] root = {};
 
-  private volatile long size;
+  /** Written without a fence, which would keep the cache misses of a bulk load from overlapping. */
+  private final AtomicLong size = new AtomicLong();
+
   private volatile long arrays;
 
   private int @Nullable [] leaf(long rowId) {
@@ -45,7 +49,7 @@ public final class RowNumbers {
     }
     if (leaf[(int) rowId & MASK] == 0) {
       leaf[FANOUT]++;
-      size++;
+      size.setRelease(size.getPlain() + 1);
     }
     VarHandle.releaseFence();
     leaf[(int) rowId & MASK] = number + 1;
@@ -73,7 +77,7 @@ public final class RowNumbers {
       return;
     }
     leaf[(int) rowId & MASK] = 0;
-    size--;
+    size.setRelease(size.getPlain() - 1);
     if (--leaf[FANOUT] == 0) {
       int branch = (int) (rowId >>> 2 * BITS);
       root[branch][(int) rowId >> BITS & MASK] = null;
@@ -106,10 +110,24 @@ public final class RowNumbers {
   }
 
   public long size() {
-    return size;
+    return size.get();
   }
 
   public long memoryBytes() {
     return Integer.BYTES * (root.length + arrays * (FANOUT + 6));
+  }
+
+  /** Gives the row ids that another map lacks, ascending. The consumer may change both maps. */
+  public void forEachMissingIn(RowNumbers other, LongConsumer consumer) {
+    int[] none = new int[FANOUT];
+    for (long first = next(0); first >= 0; first = next((first | MASK) + 1)) {
+      int[] own = Objects.requireNonNullElse(leaf(first), none);
+      int[] others = Objects.requireNonNullElse(other.leaf(first), none);
+      for (int i = 0; i < FANOUT; i++) {
+        if (own[i] != 0 && others[i] == 0) {
+          consumer.accept(first & ~MASK | i);
+        }
+      }
+    }
   }
 }

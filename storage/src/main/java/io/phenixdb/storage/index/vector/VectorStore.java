@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -142,6 +143,18 @@ public final class VectorStore {
   /** All row ids, ascending, which is the order in which the table is read fastest. */
   public LongStream rowIds() {
     return slots.rowIds(0);
+  }
+
+  /** Gives the rows that only a map has, and then those that only this store has. */
+  public void compare(RowNumbers other, LongConsumer onlyThere, LongConsumer onlyHere) {
+    other.forEachMissingIn(
+        slots,
+        rowId -> {
+          if (find(rowId) < 0) {
+            onlyThere.accept(rowId);
+          }
+        });
+    slots.forEachMissingIn(other, onlyHere);
   }
 
   /** Whether the slot still holds the row. */
