@@ -3,8 +3,8 @@ package io.phenixdb.cluster;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When entries of the log were applied here. Some hundred moments stand for all: when they become
- * too many, every second one goes, and the next ones are further apart. Thread-safe.
+ * The times at which this replica applied log entries. Some hundred moments stand for all: when
+ * they become too many, every second one goes, and the next ones are further apart. Thread-safe.
  */
 final class AppliedTimes {
   private static final int MOST = 512;

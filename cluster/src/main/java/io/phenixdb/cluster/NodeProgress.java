@@ -10,7 +10,7 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 
-/** What the leader's Ratis server knows of the other nodes. Stateless. */
+/** The replication progress of the followers, as the leader's Ratis server knows it. Stateless. */
 final class NodeProgress {
   private NodeProgress() {}
 

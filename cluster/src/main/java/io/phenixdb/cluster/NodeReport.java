@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells the others about its replicas.
+ * A node's report about its replicas.
  *
  * @param drained whether it is not to lead shards
  * @param replicas by their shards, from shard 0 on

@@ -28,8 +28,8 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node listens with: Ratis, and on the same port {@link NodeService}. It runs before there
- * is a database, so that nodes can ask each other for one. Thread-safe.
+ * The cluster server of a node: Ratis, and on the same port {@link NodeService}. It runs before
+ * there is a database, so that nodes can ask each other for one. Thread-safe.
  */
 final class NodeServer implements AutoCloseable {
   /** Entries are half as large; larger ones would make a leader step down. */

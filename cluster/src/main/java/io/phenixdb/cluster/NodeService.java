@@ -29,8 +29,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes ask each other besides the log: whether there is a database, for a copy of it, and for
- * single files. {@link PeerClient} asks. Thread-safe.
+ * The gRPC service beside Raft, which serves a node's status, database copies and single files.
+ * {@link PeerClient} asks. Thread-safe.
  */
 final class NodeService {
   /** Answers a {@link NodeStatus} as text. The request is empty, {@link #keep} or {@link #LEFT}. */

@@ -4,7 +4,7 @@ import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.List;
 
 /**
- * What a node tells of itself besides the log.
+ * The status that a node reports to its peers.
  *
  * @param hasDatabase whether its directory holds a database
  * @param clusterId of the cluster whose database it has open, or an empty text

@@ -5,7 +5,7 @@ import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node keeps its replica of one shard.
+ * The location of a node's replica of one shard.
  *
  * @param options of the node, but with the folder and the role of this replica
  * @param host what the replicas from shard 1 on share; null for shard 0, which owns the server

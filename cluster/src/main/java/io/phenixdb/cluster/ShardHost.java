@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * What the replicas of one node share.
+ * The components that the replicas of one node share.
  *
  * @param first the started log of shard 0
  */

@@ -4,7 +4,7 @@ import io.phenixdb.storage.engine.report.ShardDecision;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes ask each other about the placement of shards; see docs/formats/shard-groups.md. */
+/** A request between nodes about shard placement; see docs/formats/shard-groups.md. */
 sealed interface ShardRequest {
   /** Asks only for the report. With {@code measure}, its sizes and counters are current. */
   @WireName("Poll")

@@ -8,8 +8,8 @@ import org.apache.calcite.avatica.AvaticaConnection;
 import org.apache.calcite.avatica.AvaticaDatabaseMetaData;
 
 /**
- * What {@code DatabaseMetaData} tells without asking the database: capabilities and limits, where
- * Avatica's answers are not ours. Long because JDBC's interface is: one method a fact.
+ * The constant answers of {@code DatabaseMetaData}: capabilities and limits, where Avatica's
+ * answers are not ours. Long because JDBC's interface is: one method a fact.
  */
 abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
   CapabilityMetaData(AvaticaConnection connection) {

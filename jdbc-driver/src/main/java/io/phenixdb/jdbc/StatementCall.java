@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The call that a statement is in, so that a cancel from another thread reaches it: one that
- * overtakes the call on its way to the database finds nothing to cancel there, and is sent again.
- * One that comes before the first call was meant for that: the program was about to make it.
+ * The current call of a statement, which another thread can cancel. A cancellation that reaches the
+ * database before the call is sent again. One that comes before the first call was meant for that:
+ * the program was about to make it.
  */
 final class StatementCall {
   private static final long FIRST_PAUSE_MILLIS = 5;

@@ -24,9 +24,8 @@ import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the last execution of a statement left behind - a result set or a count, generated keys,
- * warnings - and the settings of the next one. The part that plain and prepared statements share.
- * Confined to a thread.
+ * The results, generated keys and warnings of a statement's last execution, and the settings of the
+ * next one. The part that plain and prepared statements share. Confined to a thread.
  */
 final class StatementOutcome {
   private static final ResultColumns NO_KEYS =

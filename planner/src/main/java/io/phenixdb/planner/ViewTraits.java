@@ -8,7 +8,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 
-/** What the catalog reports about changes through views. Stateless. */
+/** The updatability of views, as the catalog reports it. Stateless. */
 public final class ViewTraits {
   private ViewTraits() {}
 

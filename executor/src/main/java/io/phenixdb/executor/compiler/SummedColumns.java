@@ -6,7 +6,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Which columns of its input an aggregate does nothing with but sum them up. Stateless. */
+/** The input columns that an aggregate only sums. Stateless. */
 final class SummedColumns {
   private static final Set<AggregateFunction> SUMMING =
       EnumSet.of(

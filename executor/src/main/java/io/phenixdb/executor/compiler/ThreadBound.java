@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an operator computes for its rows what the statement's thread alone can: values of a
- * sequence in their order, and what a graph is asked for. Stateless.
+ * Detects operators that must run on the statement's thread, because they read sequences or graphs.
+ * Stateless.
  */
 final class ThreadBound {
   private ThreadBound() {}

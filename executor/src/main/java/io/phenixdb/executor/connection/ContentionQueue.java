@@ -12,10 +12,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Runs statements again that are transactions of their own and lost a race: nobody has seen
- * anything of them yet, so that the client need not know. For a row that it waited for a statement
- * has the lock when it runs again; what is left are races for new keys and for what was read.
- * Thread-safe.
+ * Retries auto-commit statements after a serialization failure, before the client has seen any
+ * result. For a row that it waited for a statement has the lock when it runs again; what is left
+ * are races for new keys and for what was read. Thread-safe.
  *
  * <ol>
  *   <li>After its first serialization failure a statement runs again at once. It usually holds the

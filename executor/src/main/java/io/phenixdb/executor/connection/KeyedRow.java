@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a plan looks up when it does nothing but a lookup by key.
+ * The key and columns of a plan that is only a point lookup.
  *
  * @param keyColumns ordinals of the key's columns
  * @param keys a constant or a parameter a key column

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the statements of one session may do to it and to the others. */
+/** Implements the control of sessions by statements, such as cancellation and termination. */
 final class OtherSessions implements SessionControl {
   private final SessionEnvironment environment;
   private final SessionGate gate;

@@ -18,10 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What SET, RESET and SHOW do in a session, whichever part of it a setting belongs to. Confined to
- * the session.
- */
+/** Implements SET, RESET and SHOW for all settings of a session. Confined to the session. */
 final class SessionOptions {
   private final TransactionModes modes;
   private final SessionRole role;

@@ -2,7 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.expression.lock.SessionLocks;
 
-/** What a session holds on behalf of its statements, and the limits of those. */
+/** The resources and limits of a session's statements. */
 record SessionResources(
     StatementLimits limits,
     SessionLockWaits lockWaits,

@@ -22,7 +22,7 @@ import io.phenixdb.storage.engine.StorageEngine;
 import java.time.Clock;
 
 /**
- * What all sessions of a database share; wired by the composition root.
+ * The services that all sessions of a database share; wired by the composition root.
  *
  * @param statistics what the planner knows about the tables
  * @param durability how commits of this database are acknowledged

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a session has besides its transaction, and another session can take over.
+ * The transferable state of a session, without its transaction.
  *
  * @param role in whose name statements run
  * @param settings by name, in their canonical form

@@ -5,7 +5,7 @@ import io.phenixdb.executor.session.CommandContext;
 import java.util.function.Function;
 
 /**
- * What running a statement needs of its session.
+ * The session services that statement execution uses.
  *
  * @param routines creates the runner of a statement's routines and triggers
  * @param commands creates the context of a command

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a statement has worked: not the time in which its reader looks at rows that he has.
+ * The execution time of a statement, without the time that its client spends between fetches.
  * Confined to the session.
  */
 final class WorkingTime {

@@ -11,7 +11,7 @@ import java.time.ZoneId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What evaluators ask of the statement that runs. Confined to the statement's thread. */
+/** The statement services that expression evaluators use. Confined to the statement's thread. */
 public interface EvaluationContext {
 
   /** A parameter's value in the layout of its type: Long, Double, byte[], float[], Object[]. */

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a statement may do to sessions, its own among them. Thread-safe. */
+/** The operations of a statement on its own and other sessions. Thread-safe. */
 public interface SessionControl {
   /** The id of the statement's session, as in {@code sys.sessions}. */
   long ownId();

@@ -5,8 +5,8 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.Arrays;
 
 /**
- * How likely edges of a graph are to lead on. The graph is asked once for all rows of a batch.
- * Stateless.
+ * The learned transition probabilities of a graph's edges. The graph is asked once for all rows of
+ * a batch. Stateless.
  */
 public final class EdgeProbability {
   private EdgeProbability() {}

@@ -4,7 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
-/** Whether a statement must stop: cancelled by somebody, or out of time. Thread-safe. */
+/** The cancellation flag and the deadline of a statement. Thread-safe. */
 public final class Cancellation {
   private static final long NO_DEADLINE = Long.MAX_VALUE;
 

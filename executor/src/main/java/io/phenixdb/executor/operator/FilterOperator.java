@@ -6,7 +6,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
-/** Rows for which a condition is true; columns are gathered only when somebody reads them. */
+/** Returns the rows for which a condition is true; columns are gathered lazily. */
 public record FilterOperator(Operator input, Evaluator condition) implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {

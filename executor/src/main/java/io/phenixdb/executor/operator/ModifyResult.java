@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 
 /**
- * What a modification did.
+ * The result of a data-modifying statement.
  *
  * @param updateCount rows inserted, updated or deleted
  * @param returning the RETURNING rows; empty without RETURNING

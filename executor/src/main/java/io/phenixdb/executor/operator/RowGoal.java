@@ -7,7 +7,7 @@ import io.phenixdb.storage.index.vector.BatchFilter;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a top-N wants of one of its sources in one round. */
+/** The row goal that a top-N sets for one of its sources in one round. */
 public final class RowGoal {
   /** Outside of a top-N. */
   static final RowGoal ALL = new RowGoal(null);

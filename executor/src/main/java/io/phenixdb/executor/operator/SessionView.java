@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.util.function.UnaryOperator;
 
 /**
- * What a statement sees of its session. Immutable: one instance serves many statements.
+ * A statement's view of its session. Immutable: one instance serves many statements.
  *
  * @param user CURRENT_USER
  * @param sessionUser SESSION_USER

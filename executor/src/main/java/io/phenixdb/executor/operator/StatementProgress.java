@@ -1,6 +1,6 @@
 package io.phenixdb.executor.operator;
 
-/** Where a statement tells how far it is, for {@code sys.statements}. Thread-safe. */
+/** Receives a statement's progress for {@code sys.statements}. Thread-safe. */
 @FunctionalInterface
 public interface StatementProgress {
   /** Nobody watches. */

@@ -3,9 +3,9 @@ package io.phenixdb.executor.session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls a session: the thread, or what stands for one thread of a remote client. A caller who
- * has locked a row in one session does not wait for it in another one, for nobody else would end
- * the wait.
+ * Identifies the caller of a session: a local thread, or one thread of a remote client. A caller
+ * who has locked a row in one session does not wait for it in another one, for nobody else would
+ * end the wait.
  */
 public final class Caller {
   private static final ScopedValue<Object> REMOTE = ScopedValue.newInstance();

@@ -17,7 +17,7 @@ import io.phenixdb.storage.engine.Transaction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What a running command may see and change of its session. Confined to the session's thread. */
+/** A running command's access to its session. Confined to the session's thread. */
 public interface CommandContext {
 
   /** What PREPARE has named. */

@@ -6,7 +6,8 @@ import io.phenixdb.storage.catalog.access.TokenLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom {@link Login} has authenticated. {@link Database#connect(Identity)} opens a session for it.
+ * An identity that {@link Login} has authenticated. {@link Database#connect(Identity)} opens a
+ * session for it.
  *
  * @param user empty for none
  * @param token null after a login without a token

@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 
 /**
- * What a command did.
+ * The result of a command.
  *
  * @param updateCount rows changed, 0 when the command counts none
  * @param rows result rows, or empty

@@ -5,7 +5,7 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.Map;
 
 /**
- * How a statement is prepared.
+ * The options for preparing a statement.
  *
  * @param once whether it is executed once, so that it may share the plan of texts that differ in
  *     their literals alone

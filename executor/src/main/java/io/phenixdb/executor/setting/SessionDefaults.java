@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What sessions have that did not SET a setting themselves. Thread-safe. */
+/** The default settings of sessions. Thread-safe. */
 public final class SessionDefaults {
   private final Map<String, String> opened;
   private volatile Map<String, String> changed = Map.of();

@@ -3,7 +3,7 @@ package io.phenixdb.executor.value;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
-/** How much one request may bring, so that it cannot exhaust the heap. */
+/** The size limits that keep one request from exhausting the heap. */
 public final class HeapLimits {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 

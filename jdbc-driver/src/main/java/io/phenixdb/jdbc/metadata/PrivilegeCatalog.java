@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code DatabaseMetaData} tells of privileges. Confined to the connection's thread. */
+/** The privilege queries of {@code DatabaseMetaData}. Confined to the connection's thread. */
 final class PrivilegeCatalog {
   /** The privileges of a table that concern single columns too. */
   private static final Set<String> OF_COLUMNS = Set.of("SELECT", "INSERT", "UPDATE", "REFERENCES");

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection has learned from the reports of the nodes. Confined to the connection. */
+/**
+ * A connection's view of the cluster, built from the reports of the nodes. Confined to the
+ * connection.
+ */
 final class ClusterView {
   private final TreeMap<Long, Integer> ring = new TreeMap<>();
   private final Map<Integer, RouteReport.Shard> shards = new HashMap<>();

@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application has told a statement: enough to create, bind and execute it on either
- * database. Confined to one thread; {@link #snapshot} makes a copy for another.
+ * The recorded calls on a statement: enough to create, bind and execute it on either database.
+ * Confined to one thread; {@link #snapshot} makes a copy for another.
  */
 final class Recipe {
   private static final int MAX_PARAMETERS = 1 << 20;

@@ -6,10 +6,10 @@ import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What connections ask of their database: Avatica's {@link Meta}, and what it lacks for JDBC -
- * results read without frames of objects, generated keys, timeouts, cancel, liveness. Implemented
- * by the embedded engine and by the client of a server. A connection is used by one thread at a
- * time, but for {@link #cancelStatement}, {@link #progress} and {@link #isAlive}.
+ * The interface between connections and their database: Avatica's {@link Meta}, and what it lacks
+ * for JDBC - results read without frames of objects, generated keys, timeouts, cancel, liveness.
+ * Implemented by the embedded engine and by the client of a server. A connection is used by one
+ * thread at a time, but for {@link #cancelStatement}, {@link #progress} and {@link #isAlive}.
  *
  * <p>Methods of {@link Meta} report errors as unchecked exceptions, those declared here as {@code
  * SQLException} with its SQLSTATE.

@@ -1,7 +1,7 @@
 package io.phenixdb.jdbc.spi;
 
 /**
- * How a statement is to run.
+ * The options for executing a statement.
  *
  * @param maxRows most rows wanted, 0 for all
  * @param timeoutMillis longest run time, 0 for none

@@ -1,7 +1,7 @@
 package io.phenixdb.jdbc.spi;
 
 /**
- * How far a statement is.
+ * The progress of a statement.
  *
  * @param done rows read, loaded, written or moved
  * @param total rows that will have been done at the end, or -1 when nobody knows

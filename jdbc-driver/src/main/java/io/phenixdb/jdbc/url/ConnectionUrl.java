@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a JDBC URL names, with the properties written in it. */
+/** A parsed JDBC URL with its properties. */
 public sealed interface ConnectionUrl {
   /** How our URLs begin. */
   String PREFIX = "jdbc:phenix:";

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells a routing driver ahead of a response; see docs/formats/routing.md.
+ * The routing header of a response; see docs/formats/routing.md.
  *
  * @param node the id of the node
  * @param members the peer address of each node by its id; empty except in a greeting

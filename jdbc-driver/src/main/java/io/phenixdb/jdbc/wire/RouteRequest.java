@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a routing driver sends ahead of a request; see docs/formats/routing.md.
+ * The routing header of a request; see docs/formats/routing.md.
  *
  * @param clock the newest clock value that the connection has seen
  * @param catalogVersion the newest catalog version that it has seen, or -1

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What a statement of a dump is about, told by its first words.
+ * Classifies a statement of a dump by its first words.
  *
  * @param verb in capitals, such as CREATE
  * @param kind of the object in capitals, such as TABLE; empty where the statement names none

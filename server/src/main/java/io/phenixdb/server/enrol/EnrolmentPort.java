@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 
-/** Where a node answers the nodes that want to enrol. Thread-safe. */
+/** The listener for nodes that enrol in the cluster. Thread-safe. */
 final class EnrolmentPort implements AutoCloseable {
   /** The first field of a connection: the protocol and its version. */
   static final String GREETING = "phenix-enrol 1";

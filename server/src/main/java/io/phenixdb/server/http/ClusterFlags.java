@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a server is one of several that keep a database together, as options of the command line. */
+/** The command-line options that make a server a node of a cluster. */
 final class ClusterFlags {
   @Option(
       names = "--node-id",

@@ -1,7 +1,7 @@
 package io.phenixdb.server.http;
 
 /**
- * What clients of a server may take together.
+ * The resource limits for all clients of a server.
  *
  * @param connections open at a time
  * @param statements prepared at a time, each connection

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server listens.
+ * The listening options of a server.
  *
  * @param host address to bind, 127.0.0.1 unless clients elsewhere are wanted
  * @param port 0 for any free one, up to 65,535

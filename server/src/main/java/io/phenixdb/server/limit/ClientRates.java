@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** How often clients ask, by their address, through whichever port. Thread-safe. */
+/** The request rates of clients by address, over all ports. Thread-safe. */
 public final class ClientRates {
   private static final int MAX_CLIENTS = 10_000;
 

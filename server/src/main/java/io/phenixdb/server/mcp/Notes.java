@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** What an assistant wants to know again another day: a table of texts, found by their words. */
+/** An assistant's persistent notes: a table of texts with full-text search. */
 final class Notes {
   private static final String TABLE =
       "CREATE TABLE assistant_note ("

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What there is in a database, and searches that know its indexes. */
+/** Describes the tables of a database, and searches them by their indexes. */
 final class Tables {
   private static final String ALL =
       "SELECT schema_name, table_name, table_type, estimated_rows, remarks FROM sys.tables"

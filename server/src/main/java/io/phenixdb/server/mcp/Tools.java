@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an assistant can call. An error of the database is an answer, from which it can learn. */
+/**
+ * The MCP tools that an assistant can call. An error of the database is an answer, from which it
+ * can learn.
+ */
 final class Tools {
   private final Reading reading;
   private final Tables tables;

@@ -6,7 +6,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the health probes of a server say. Each method returns the reason for a 503, or null. No
+ * The answers to a server's health probes. Each method returns the reason for a 503, or null. No
  * reason names a file, because anybody may ask. Thread-safe.
  */
 public final class HealthChecks {

@@ -4,7 +4,7 @@ import io.phenixdb.server.postgres.session.SessionLimits;
 import java.time.Duration;
 
 /**
- * What clients of the port may take.
+ * The resource limits for the clients of the PostgreSQL port.
  *
  * @param connections open at a time
  * @param requests handled at a time; more wait for their turn

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the port listens.
+ * The listening options of the PostgreSQL port.
  *
  * @param host address to bind
  * @param port 0 for any free one

@@ -5,7 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How a client wants its rows. */
+/** The row format that a client requests. */
 enum RowFormat {
   /** One object with the columns, the rows as objects, and how many rows have changed. */
   JSON("application/json", "json"),

@@ -11,7 +11,7 @@ import javax.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks for. Immutable.
+ * A client's request to the SQL endpoint. Immutable.
  *
  * @param parameters values of the question marks: a Boolean, number, String, Object[] or null
  */

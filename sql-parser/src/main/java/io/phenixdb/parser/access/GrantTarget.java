@@ -1,6 +1,6 @@
 package io.phenixdb.parser.access;
 
-/** What kind of objects the names after ON are. */
+/** The kind of objects named after ON in GRANT or REVOKE. */
 public enum GrantTarget {
   /** Tables and views. */
   RELATION,

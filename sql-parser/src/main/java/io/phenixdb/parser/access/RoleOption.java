@@ -3,7 +3,7 @@ package io.phenixdb.parser.access;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a role may be, beside having a password. */
+/** An attribute of a role, other than its password. */
 public enum RoleOption {
   /** It may begin sessions. */
   LOGIN,

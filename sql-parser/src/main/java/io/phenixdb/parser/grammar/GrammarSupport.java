@@ -31,8 +31,8 @@ import org.apache.calcite.sql.parser.SqlParserUtil.ToTreeListItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the generated parser inherits: it keeps what is known of the statement so far, and builds
- * the trees that take more than a constructor.
+ * The base class of the generated parser: it keeps what is known of the statement so far, and
+ * builds the trees that take more than a constructor.
  */
 abstract class GrammarSupport extends Lookahead {
 

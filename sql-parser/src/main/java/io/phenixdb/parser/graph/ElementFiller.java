@@ -4,7 +4,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** What stands between the brackets of an element pattern while it is parsed. */
+/** The content of an element pattern's brackets while it is parsed. */
 public record ElementFiller(
     @Nullable SqlIdentifier variable,
     @Nullable LabelExpression label,

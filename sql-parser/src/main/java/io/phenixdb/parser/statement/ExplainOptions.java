@@ -3,7 +3,7 @@ package io.phenixdb.parser.statement;
 import org.apache.calcite.sql.SqlWriter;
 
 /**
- * What EXPLAIN shows.
+ * The options of EXPLAIN.
  *
  * @param analyze whether the statement runs and its measures are shown
  * @param verbose whether every property of an operator is shown

@@ -5,7 +5,7 @@ import org.apache.calcite.sql.SqlWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a statement says of a transaction; null leaves the session's setting.
+ * The transaction modes in a statement; null keeps the session's setting.
  *
  * @param readOnly true for READ ONLY, false for READ WRITE
  * @param deferrable whether DEFERRABLE was written

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.time;
 
-/** What a column holds that is {@code GENERATED ALWAYS AS ROW START} or {@code ROW END}. */
+/** The kind of a column that is {@code GENERATED ALWAYS AS ROW START} or {@code ROW END}. */
 public enum RowTime {
   /** From when on the row's version was current. */
   START,

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes a {@link FunctionDefinition} an aggregate. Immutable.
+ * The aggregate-specific part of a {@link FunctionDefinition}. Immutable.
  *
  * @param transition gives the next state for a state and the arguments of a row
  * @param stateType in SQL

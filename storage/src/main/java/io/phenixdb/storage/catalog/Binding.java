@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the binder found for a {@link StoredText}. It holds while the owner has exactly that text.
+ * The resolved references of a {@link StoredText}. It holds while the owner has exactly that text.
  *
  * @param dialect null for a text of a release that did not record it
  */

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where the columns of a table stand after it was altered: definitions of other objects that hold
- * ordinals of the table follow.
+ * Maps the column ordinals of an altered table, so that dependent definitions can be updated.
  *
  * @param after the altered table; it has the same id and the same column ids
  */

@@ -6,8 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What SET CONSTRAINTS has said in a transaction about the constraints that are deferrable.
- * Immutable.
+ * The modes that SET CONSTRAINTS has given to deferrable constraints in a transaction. Immutable.
  *
  * @param all whether those that are not named are deferred; null where each is as it was declared
  * @param named whether each of some is deferred, by its schema and name

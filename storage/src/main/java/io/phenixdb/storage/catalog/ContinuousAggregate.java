@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes a materialized view a continuous aggregate: its rows fall into buckets of time, and
- * whoever changes one of its sources notes in a {@link StaleTable} which times that concerns.
+ * The definition of a continuous aggregate: a materialized view over time buckets. Writers of its
+ * sources record the affected times in a {@link StaleTable}.
  *
  * @param staleTableId id of the {@link StaleTable}
  * @param bucketColumnId id of the view's column that holds where a row's bucket begins

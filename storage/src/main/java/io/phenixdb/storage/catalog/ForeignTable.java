@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where the rows of a foreign table are.
+ * The remote location of a foreign table.
  *
  * @param serverId the id of its {@link ForeignServer}
  * @param options such as {@code table_name}

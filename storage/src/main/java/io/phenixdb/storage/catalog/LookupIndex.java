@@ -2,7 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import java.util.List;
 
-/** What finds the rows of a table that have some values in some columns, without a scan. */
+/** An index that finds the rows with given values in some columns. */
 public sealed interface LookupIndex permits IndexDefinition, EdgeEnd, IndexPrefix {
 
   /** Ordinals of the columns in the table, in the order in which values are given. */

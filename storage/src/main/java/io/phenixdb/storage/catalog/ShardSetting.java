@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What {@code ALTER DATABASE SET} tells the balancer of a cluster. The catalog holds the values.
+ * A setting of a cluster's balancer, changed by {@code ALTER DATABASE SET}. The catalog holds the
+ * values.
  */
 public enum ShardSetting {
   /** 1 (on) if the balancer runs, else 0 (off). */

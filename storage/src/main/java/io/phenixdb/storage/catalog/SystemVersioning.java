@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a table that keeps its history needs for it: two columns that say from when to when a
- * version of a row was the committed one, and where versions lie that are no longer.
+ * The definition of a system-versioned table: the two columns of its period, and the location of
+ * its history.
  *
  * @param historyTableId id of the {@link HistoryTable}
  * @param startColumnId id of the column that holds when a version was committed

@@ -1,6 +1,9 @@
 package io.phenixdb.storage.catalog;
 
-/** How the rows of a tier of one's own are kept a second time, for programs that read files. */
+/**
+ * The definition of a mirror, which copies the rows of a user-defined tier to files for other
+ * programs.
+ */
 public enum TierMirror {
   /** Parquet files of which each holds rows that are there now: for who reads whole folders. */
   PARQUET,

@@ -3,7 +3,7 @@ package io.phenixdb.storage.catalog;
 import java.util.Locale;
 
 /**
- * Where rows lie: one of the three tiers, or a tier of one's own, which is a part of COLD.
+ * One of the three built-in tiers, or a user-defined tier, which is a part of COLD.
  *
  * @param own name and id of the {@link TierDefinition}, or empty
  */

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What an open database has to do with the other machines, if there are any. Thread-safe. */
+/** The cluster operations of an open database. Thread-safe. */
 final class ClusterParticipation {
   private static final long CATCH_UP_MILLIS = 10_000;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** What an open database tells of itself: its files, and what has been done. Thread-safe. */
+/** Reports the files and the metrics of an open database. Thread-safe. */
 final class EngineReports {
   private final StorageDatabase.Parts parts;
   private final DatabaseState state;

@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a full collection of garbage has found in use beside the cache: memory that nobody counts
- * shows there, such as the rows that a large transaction has locked. A JVM makes such a collection
- * when it is short of memory, and makes one after the other unless somebody gives way. Thread-safe.
+ * The live heap outside the cache after a full garbage collection. It includes unaccounted memory,
+ * such as the row locks of a large transaction. A JVM makes such a collection when it is short of
+ * memory, and makes one after the other unless somebody gives way. Thread-safe.
  */
 final class HeapPressure {
   /** Collectors of the whole heap; the others leave garbage, so that what they find says little. */

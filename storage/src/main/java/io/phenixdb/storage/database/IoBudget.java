@@ -3,8 +3,8 @@ package io.phenixdb.storage.database;
 import java.util.function.LongSupplier;
 
 /**
- * How much background work may read and write: after each piece of work it rests until the piece,
- * spread over the rest, stays below the rate. Confined to one thread at a time.
+ * Limits the I/O rate of background work by pausing after each step. Confined to one thread at a
+ * time.
  */
 final class IoBudget {
   private static final double NANOS_PER_SECOND = 1e9;

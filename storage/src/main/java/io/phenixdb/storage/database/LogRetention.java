@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which log files may go: those that a checkpoint has made superfluous, that nobody holds
- * back, and that are in the archive, where there is one. Thread-safe.
+ * Decides which log files can be deleted: those that are checkpointed, not retained by a reader,
+ * and archived if there is an archive. Thread-safe.
  */
 final class LogRetention {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogRetention.class);

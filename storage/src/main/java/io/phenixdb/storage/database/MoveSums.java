@@ -5,7 +5,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.report.TierMove;
 import io.phenixdb.storage.table.segment.Segment;
 
-/** What one move to a tier has taken of each of the others. Confined to one thread. */
+/** The totals of one tier move, by source tier. Confined to one thread. */
 final class MoveSums {
   private final TierPlace target;
   private final long[] rows = new long[Tier.values().length];

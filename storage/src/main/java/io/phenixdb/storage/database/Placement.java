@@ -5,7 +5,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.report.HeatClass;
 import io.phenixdb.storage.table.segment.Segment;
 
-/** What the rows of a segment have in common: where they lie, and their class of heat if sorted. */
+/** The tier of a segment's rows, and their heat class if they are sorted by it. */
 record Placement(TierPlace place, HeatClass heat) {
 
   /** The tier that they are kept like. */

@@ -18,9 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings segments of COLD that wait on the local disk into the network, and deletes there what
- * nobody needs. While a store is away they stay on the disk, and are read there. Thread-safe; one
- * thread at a time does it.
+ * Uploads the COLD segments that wait on the local disk, and deletes unused objects. While a store
+ * is away they stay on the disk, and are read there. Thread-safe; one thread at a time does it.
  */
 final class RemoteUpkeep {
   private static final Logger LOGGER = LoggerFactory.getLogger(RemoteUpkeep.class);

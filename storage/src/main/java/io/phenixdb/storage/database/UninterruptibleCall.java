@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * Does something on a thread that nobody can interrupt while the caller waits: for libraries that
- * close what others use when their caller is interrupted. Stateless.
+ * Runs a call on a separate thread while the caller waits, for libraries that close shared
+ * resources on an interrupt. Stateless.
  */
 final class UninterruptibleCall {
   private UninterruptibleCall() {}

@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the rows of a block end. One writer, readers without locks; a reader may rely on ends that
- * were published before it learnt its snapshot.
+ * The tombstones of a block: the end timestamps of its rows. One writer, readers without locks; a
+ * reader may rely on ends that were published before it learnt its snapshot.
  *
  * <p>Rows that ended together cost a bit each: a block keeps the end that most of them share and a
  * list of the others; an array of all comes only where very many differ. Whenever the list is full,

@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine;
 import java.util.List;
 
 /**
- * What one transaction, or one lookup outside of transactions, has read.
+ * The reads of one transaction, or of one lookup outside of transactions.
  *
  * @param atMillis when it began, in milliseconds since 1970
  * @param micros how long it took from begin to end; 0 for a lookup outside of transactions

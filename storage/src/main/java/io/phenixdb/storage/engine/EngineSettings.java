@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The settings of an open database: what is in force, and the values that are kept with it for
- * whoever opens it next. Thread-safe.
+ * The settings of an open database: the effective values, and those that are persisted with it.
+ * Thread-safe.
  */
 public interface EngineSettings {
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What a database remembers of what happened to it, where that is switched on: the audit trail, the
- * change feed, and what was read. Thread-safe.
+ * The optional journals of a database: the audit trail, the change feed and the access log.
+ * Thread-safe.
  */
 public interface EventJournal {
 

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * What to read of the change feed.
+ * A request to read the change feed.
  *
  * @param sinceMillis commits before this moment are left out, in milliseconds since 1970
  * @param afterIndex so are this commit and those before it; 0 for none

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine;
 
 /**
- * What a transaction sees of others. SNAPSHOT is the default and is reported to JDBC as REPEATABLE
+ * A transaction isolation level. SNAPSHOT is the default and is reported to JDBC as REPEATABLE
  * READ.
  */
 public enum IsolationLevel {

@@ -4,7 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
 /**
- * What a database remembers of what happens to it.
+ * The options of a database's journals.
  *
  * @param audit whether definitions, settings, backups and checks go to the audit trail
  * @param changes whether changed rows go to the change feed

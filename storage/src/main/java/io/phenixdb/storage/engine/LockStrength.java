@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine;
 
-/** What a lock of a row or table allows others, the weaker first. */
+/** The strength of a row or table lock, the weaker first. */
 public enum LockStrength {
   /** Others may hold the same lock; nobody may write. */
   SHARED,

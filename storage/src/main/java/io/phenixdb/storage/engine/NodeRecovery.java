@@ -5,7 +5,10 @@ import java.io.InputStream;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** How a machine that reads a {@link SharedLog} gets well again by the others. Thread-safe. */
+/**
+ * Recovers a node that cannot follow its {@link SharedLog}, with the help of the other nodes.
+ * Thread-safe.
+ */
 public interface NodeRecovery {
 
   /**

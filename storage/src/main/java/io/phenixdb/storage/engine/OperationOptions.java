@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an engine looks after its files.
+ * The options for the maintenance of an engine's files.
  *
  * @param logArchive where log files go that a checkpoint has made superfluous, or null when they
  *     are deleted; with them a later backup reaches back without a gap

@@ -5,7 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 
 /**
- * How object stores in the network are used. Credentials are none of it: they come from the
+ * The options for accessing object stores. Credentials are none of it: they come from the
  * environment of the process.
  *
  * @param endpoint address of a service that speaks S3's protocol, or empty for what the environment

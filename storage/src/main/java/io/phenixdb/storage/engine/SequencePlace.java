@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine;
 
 /**
- * Where a sequence stands.
+ * The current position of a sequence.
  *
  * @param value the one that it gave last or, before there was any, the one that comes first
  * @param taken whether it was given

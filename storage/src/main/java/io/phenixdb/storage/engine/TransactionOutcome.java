@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine;
 
-/** What became of a transaction. */
+/** The outcome of a transaction. */
 public enum TransactionOutcome {
   /** It has not ended yet. */
   IN_PROGRESS,

@@ -3,7 +3,7 @@ package io.phenixdb.storage.error;
 import java.io.Serializable;
 
 /**
- * What an error is about, for programs that react to it; each name is empty where there is none.
+ * The names of the objects that an error concerns; each is empty if there is none.
  *
  * @param schema of the table or domain
  */

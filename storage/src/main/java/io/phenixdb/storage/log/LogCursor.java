@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a log that somebody else writes, record by record. Confined to one thread at a time.
+ * Reads a log record by record while it is being written. Confined to one thread at a time.
  *
  * <p>Files are kept mapped: room ahead of the tail is part of them, so that new records show
  * without opening the file again.

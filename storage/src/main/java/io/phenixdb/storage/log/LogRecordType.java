@@ -2,7 +2,7 @@ package io.phenixdb.storage.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a log record is. The codes are part of the format; a constant never changes its own. */
+/** The type of a log record. The codes are part of the format; a constant never changes its own. */
 public enum LogRecordType {
   /** A part of the effects of a commit that is too large for one record; its COMMIT follows. */
   PART(1),

@@ -5,10 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A log that is read alone: whoever has a record for it gets 25006 at once. Closes the log that it
- * reads.
- */
+/** A read-only log; appending fails with 25006. Closes the log that it reads. */
 public record ReadOnlyLog(CommitLog log) implements CommitLog {
   @Override
   public boolean keepsRecords() {

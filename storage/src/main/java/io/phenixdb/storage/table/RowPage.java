@@ -3,9 +3,9 @@ package io.phenixdb.storage.table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the locator knows about {@link io.phenixdb.storage.delta.DeltaChunk#ROWS} consecutive row
- * ids: where each of them lives and between which timestamps it is visible. Ids that never were, or
- * that were removed for good, are visible to nobody.
+ * The locator's entry for {@link io.phenixdb.storage.delta.DeltaChunk#ROWS} consecutive row ids:
+ * where each of them lives and between which timestamps it is visible. Ids that never were, or that
+ * were removed for good, are visible to nobody.
  */
 interface RowPage {
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** Finished bytes on their way into a store. */
+/** A finished file image that is ready to be written to a store. */
 public sealed interface StoredImage {
 
   /** The bytes from the start. The caller closes the stream. */

@@ -9,10 +9,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Whether the keys and indexes of a catalog change can be made at all: what could fail is tried
- * before the change goes to the log.
- */
+/** Validates the keys and indexes of a catalog change before the change is logged. */
 record CatalogChecks(TransactionSystem system) {
 
   void check(CatalogChange change, CatalogVersion after) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change of the catalog must lock: the objects that it writes and reads, and the tables
+ * The lock footprint of a catalog change: the objects that it writes and reads, and the tables
  * whose writers it concerns. Immutable.
  */
 final class ChangeFootprint {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What keeps a continuous aggregate from missing a change while it is being created: of two
- * transactions that did not know of each other, the second one does not commit. Stateless.
+ * Keeps a new continuous aggregate from missing a concurrent change, by failing the later of the
+ * two commits. Stateless.
  */
 final class FollowerRules {
   private FollowerRules() {}

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction has locked without writing it: rows FOR SHARE, and tables. Confined to the
- * transaction's thread.
+ * The locks that a transaction holds without having written: rows FOR SHARE, and tables. Confined
+ * to the transaction's thread.
  */
 final class HeldLocks {
   /** Immutable while empty, since most transactions never add a lock. */

@@ -8,9 +8,9 @@ import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.lock.Claim;
 
 /**
- * What locks promise to a commit: of two transactions that overlap, one locking what the other
- * writes or locks against it, only the first to commit gets through. Those who wait for each other
- * meet it only where their snapshots are older than the lock that they waited for.
+ * Validates a commit against locks: if concurrent transactions have conflicting locks or writes,
+ * the first committer wins. Those who wait for each other meet it only where their snapshots are
+ * older than the lock that they waited for.
  */
 final class LockRules {
   private final DatabaseState state;

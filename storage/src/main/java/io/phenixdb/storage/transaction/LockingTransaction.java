@@ -5,7 +5,7 @@ import io.phenixdb.storage.engine.IsolationLevel;
 import java.util.List;
 import java.util.Map;
 
-/** What taking and validating locks needs of an {@link EngineTransaction}. */
+/** The part of an {@link EngineTransaction} that locking and lock validation use. */
 interface LockingTransaction extends TransactionView {
   IsolationLevel isolation();
 

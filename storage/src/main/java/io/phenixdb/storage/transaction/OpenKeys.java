@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What open transactions have published about the keys of a table, instead of locking each. Tables
- * whose ids agree in the low bits share one. Thread-safe.
+ * The keys of a table that open transactions have published instead of locking each. Tables whose
+ * ids agree in the low bits share one. Thread-safe.
  *
  * <p>Both sides of a conflict first announce themselves and then look for the other, so at least
  * one of them finds it. A bulk insert holds this object's monitor until it knows whether its keys

@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction's catalog changes keep until its end: their indexes, their filled columns, and
+ * The pending state of a transaction's catalog changes: their indexes, their filled columns, and
  * how far rows are validated. Confined to the transaction's thread.
  */
 final class PendingDefinitions {

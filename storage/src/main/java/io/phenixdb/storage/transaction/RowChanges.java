@@ -16,9 +16,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a transaction inserts, replaces and deletes rows, with all that goes with it: locks, unique
- * keys, history, and what continuous aggregates are told. Every change of rows comes through here.
- * Confined to the transaction's thread.
+ * Inserts, updates and deletes rows in a transaction, including locks, unique keys, history and the
+ * invalidation of continuous aggregates. Every change of rows comes through here. Confined to the
+ * transaction's thread.
  */
 final class RowChanges {
   private final EngineTransaction transaction;

@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a serializable transaction has read of a table: rows by key, rows in ranges, or everything.
- * A row that others insert, change or delete matters when it is among them. Confined to the
- * transaction's thread, and to the sequencer during the commit.
+ * The read set of a serializable transaction on one table: rows by key, rows in ranges, or
+ * everything. A row that others insert, change or delete matters when it is among them. Confined to
+ * the transaction's thread, and to the sequencer during the commit.
  */
 final class TableReads {
   /** Ranges that are told apart; with more of them the whole table counts as read. */

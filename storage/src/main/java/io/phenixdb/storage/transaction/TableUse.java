@@ -3,7 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.engine.LockMode;
 
 /**
- * How a schema change needs a table.
+ * The kind of access that a schema change needs to a table.
  *
  * @param readsRows whether the snapshot of its statement must have all committed rows
  */

@@ -33,7 +33,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction has written to one table: new rows, numbered from 0 in order of insertion, and
+ * The write set of a transaction on one table: new rows, numbered from 0 in order of insertion, and
  * the committed rows that it has ended. Confined to the transaction's thread until the commit, then
  * read only.
  *

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The sequences of a transaction: those that all share, and those that it has created or restarted
- * itself, which nobody else sees before its commit. Confined to the transaction.
+ * The sequences that a transaction sees: the shared ones, and those that it has created or
+ * restarted, which are private until its commit. Confined to the transaction.
  */
 record TransactionSequences(WriteSet writes, DatabaseState committed) {
 

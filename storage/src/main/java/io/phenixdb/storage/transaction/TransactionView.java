@@ -7,7 +7,7 @@ import io.phenixdb.storage.table.TableStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What reading and checking rows needs of an {@link EngineTransaction}: its snapshot and its own
+ * The part of an {@link EngineTransaction} that reads and row checks use: its snapshot and its own
  * writes.
  */
 interface TransactionView {

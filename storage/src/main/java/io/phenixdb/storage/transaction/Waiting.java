@@ -1,6 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-/** What a request does when its lock is busy. */
+/** The wait policy of a lock request. */
 enum Waiting {
   /** It waits. It goes on without the lock where its caller would wait for itself. */
   IMPLICIT,

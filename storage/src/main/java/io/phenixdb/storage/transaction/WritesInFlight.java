@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the commits in flight (logged, not yet applied) have written, so that a validation looks up
- * rows and tables instead of asking every commit. Confined to the sequencer's lock.
+ * Indexes the write sets of commits that are logged but not yet applied, for validation. Confined
+ * to the sequencer's lock.
  *
  * <p>Commits are applied by other threads meanwhile. They are taken out only when {@link
  * #forgetApplied} is called: who validates asks here first and the committed state afterwards, and

@@ -3,7 +3,7 @@ package io.phenixdb.executor.command.embedding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a column of vectors is behind its texts.
+ * The backlog of an embedding column.
  *
  * @param waiting rows with a text and without a vector, when they were last counted
  * @param filled rows since the database was opened

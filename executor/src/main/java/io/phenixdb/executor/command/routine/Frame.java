@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What one call of a routine is, and what it may do. Confined to the statement's thread. */
+/** The call frame of a routine. Confined to the statement's thread. */
 final class Frame {
   private final InterpretedFunction function;
   private final long owner;

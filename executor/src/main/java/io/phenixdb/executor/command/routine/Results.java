@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one call of a routine returns, as it is put together. Confined to that call. */
+/** Collects the results of one routine call. Confined to that call. */
 final class Results implements AutoCloseable {
   private static final int BYTES_PER_VALUE = 32;
 

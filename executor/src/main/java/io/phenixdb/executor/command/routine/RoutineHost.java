@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What routines need of the session and of the statement that runs them. Confined to the
- * statement's thread.
- */
+/** The session and statement services that routines use. Confined to the statement's thread. */
 public interface RoutineHost {
   /** The transaction that statements run in now. */
   Transaction transaction();

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.connection.avatica;
 
 /**
- * What the clients of a {@link PhenixMeta} may take.
+ * The resource limits for the clients of a {@link PhenixMeta}.
  *
  * @param connections open at a time
  * @param statements prepared at a time, each connection

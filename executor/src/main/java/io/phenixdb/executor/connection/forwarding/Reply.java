@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader tells a follower. The components are the members of a message: renaming one
- * changes the protocol.
+ * The leader's reply to a forwarded request. The components are the members of a message: renaming
+ * one changes the protocol.
  *
  * @param status after the call; null in what is no answer to one
  * @param state of the session when the call has changed it, else null

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower asks of its session on the leader. The components are the members of a message:
- * renaming one changes the protocol.
+ * A request that a follower forwards to its session on the leader. The components are the members
+ * of a message: renaming one changes the protocol.
  *
  * @param state to take over first; null when the leader has it
  * @param closed statements and results that are no longer needed

@@ -15,7 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the statements of a {@link ForwardingSession} run, and what travels when that changes.
+ * Tracks the node on which a {@link ForwardingSession} runs, and transfers its state when that
+ * changes.
  *
  * <ul>
  *   <li>To the leader: the {@link SessionState} goes with the first call.

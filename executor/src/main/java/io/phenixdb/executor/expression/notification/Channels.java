@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Who listens to which channels of a database. Thread-safe. */
+/** The LISTEN registrations of a database. Thread-safe. */
 public final class Channels {
   private final Map<Inbox, Set<String>> listeners = new ConcurrentHashMap<>();
 

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What has arrived for one session and was not taken yet. Thread-safe. */
+/** The pending notifications of one session. Thread-safe. */
 public final class Inbox {
   /** Notifications that wait at most; a session that leaves more hears of no other. */
   static final int CAPACITY = 10_000;

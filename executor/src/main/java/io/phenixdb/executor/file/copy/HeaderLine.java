@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What the first line of a CSV file tells about its delimiter. Stateless. */
+/** Infers the delimiter of a CSV file from its first line. Stateless. */
 final class HeaderLine {
   /** A longer line tells nothing. */
   static final int MOST_CHARACTERS = 1 << 16;

@@ -7,7 +7,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
-/** What the values of one member are, found one by one. Confined to one thread. */
+/** Infers the type of a JSON member from its values. Confined to one thread. */
 final class JsonGuess {
   private final TypeGuess numbers = new TypeGuess();
   private final TypeGuess texts = new TypeGuess();

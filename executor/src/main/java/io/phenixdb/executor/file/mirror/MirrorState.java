@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this database knows of a mirror, as the file STATE.json has it: renaming a component changes
- * the format.
+ * The state of a mirror, as stored in STATE.json: renaming a component changes the format.
  *
  * @param formatVersion 1
  * @param current what others see

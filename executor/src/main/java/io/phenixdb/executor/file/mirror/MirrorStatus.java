@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a mirror of a table is.
+ * The status of a table's mirror.
  *
  * @param address where others read it
  * @param files that hold its rows

@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the end of a file says of a column's values in one row group.
+ * The Parquet footer's metadata of one column chunk.
  *
  * @param offset of the first page in the file
  * @param values how many, NULLs and empty lists included

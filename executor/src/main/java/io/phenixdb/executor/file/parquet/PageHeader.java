@@ -2,7 +2,7 @@ package io.phenixdb.executor.file.parquet;
 
 import java.nio.ByteBuffer;
 
-/** What a page says about itself: the structure PageHeader of the format. Confined to a thread. */
+/** Parquet's PageHeader structure. Confined to a thread. */
 final class PageHeader {
   private static final int UNCOMPRESSED_BYTES = 2;
   private static final int COMPRESSED_BYTES = 3;

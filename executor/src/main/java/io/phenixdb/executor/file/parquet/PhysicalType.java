@@ -1,6 +1,6 @@
 package io.phenixdb.executor.file.parquet;
 
-/** How values lie in a file; the ordinal is the format's number of the type. */
+/** A physical type of Parquet; the ordinal is its number in the format. */
 enum PhysicalType {
   BOOLEAN,
   INT32,

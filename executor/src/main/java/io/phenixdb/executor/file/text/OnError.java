@@ -5,7 +5,7 @@ import io.phenixdb.planner.catalog.file.FileOptions;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the option ON_ERROR says: whether a record that does not fit is passed over. Stateless. */
+/** The option ON_ERROR, which decides whether invalid records are skipped. Stateless. */
 public final class OnError {
   private OnError() {}
 

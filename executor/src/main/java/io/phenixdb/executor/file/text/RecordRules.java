@@ -1,7 +1,7 @@
 package io.phenixdb.executor.file.text;
 
 /**
- * What the records of a text have in common.
+ * The rules that apply to all records of a text file.
  *
  * @param name of the text, for messages
  * @param width how many fields a record has

@@ -9,8 +9,8 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 
 /**
- * The fields of the record that a reader is at, as slices of its buffer: a text is made of a field
- * only when somebody asks for it. Confined to one thread.
+ * The fields of a reader's current record, as slices of its buffer that become strings on demand.
+ * Confined to one thread.
  *
  * <pre>
  * chars:   ...old | field , field , fie|ld not read yet | free

@@ -22,9 +22,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How dates or timestamps are written, where their texts alone do not tell: an order of day, month
- * and year, or a pattern in the form of C ({@code %d/%m/%Y}) or of SQL ({@code DD/MM/YYYY}).
- * Immutable.
+ * The format of dates or timestamps whose texts are ambiguous: an order of day, month and year, or
+ * a pattern in the form of C ({@code %d/%m/%Y}) or of SQL ({@code DD/MM/YYYY}). Immutable.
  */
 public final class TimestampStyle {
   /** {@code 31/01/2024}. */

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the texts of one column are, found one by one. A column has a type when all its texts are
- * values of it; whatever is left over is text. Confined to one thread.
+ * Infers the type of a column from its texts. A column has a type when all its texts are values of
+ * it; whatever is left over is text. Confined to one thread.
  */
 public final class TypeGuess {
   /** What programs write for a missing value in columns that hold no texts. */

@@ -7,7 +7,7 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the values of a column are written where it is not the way of SQL. Immutable.
+ * The format of a column's values, where it differs from SQL's. Immutable.
  *
  * @param decimalSeparator before fractions: a point or a comma
  * @param grouped whether thousands may be parted

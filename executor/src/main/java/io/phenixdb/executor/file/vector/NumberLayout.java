@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * How the numbers of a file lie in bytes.
+ * The binary encoding of the numbers in a file.
  *
  * @param kind f, i or u: floating-point, or integer with or without a sign
  */

@@ -1,4 +1,4 @@
 package io.phenixdb.executor.monitor.cost;
 
-/** Who is charged. */
+/** The account to which costs are charged. */
 public record Account(String schema, String role) {}

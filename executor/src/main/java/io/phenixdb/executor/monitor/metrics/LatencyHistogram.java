@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * How long statements took: exact count and sum, percentiles to an eighth of the value.
+ * A histogram of statement latencies: exact count and sum, percentiles to an eighth of the value.
  * Thread-safe; a record takes a few nanoseconds and no lock.
  *
  * <p>Times fall into eight buckets an octave. Threads count in one of several arrays, so that they

@@ -8,7 +8,7 @@ import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 
 /**
- * What a profiled execution has shown of a plan.
+ * The measurements of a plan from one profiled execution.
  *
  * @param cost by the corrected estimates. The real counts would not be comparable with the
  *     estimates of another plan, because runtime filters reduce them.

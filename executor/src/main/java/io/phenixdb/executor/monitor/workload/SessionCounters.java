@@ -6,8 +6,8 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session has counted for one statement. Written by the session alone; a concurrent reader
- * may see a part of the latest execution.
+ * One session's counters for one statement. Written by the session alone; a concurrent reader may
+ * see a part of the latest execution.
  *
  * <p>An execution updates plain fields. Anything that costs more is sampled: the shared histogram,
  * the tier of a lookup by key, and the CPU time. A lookup by key takes a few hundred nanoseconds,

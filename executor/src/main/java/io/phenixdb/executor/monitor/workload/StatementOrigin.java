@@ -5,7 +5,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 
 /**
- * What a plan was made with, besides its text.
+ * The context in which a statement was planned.
  *
  * @param role the current role
  * @param privilegesOf the user whose privileges that role has

@@ -6,7 +6,7 @@ import java.util.PrimitiveIterator;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
-/** What one operator did in a run. Confined to the statement's thread. */
+/** The measurements of one operator in one execution. Confined to the statement's thread. */
 public final class OperatorProfile {
   private final ScanStatistics scan = new ScanStatistics();
   private long rows;

@@ -7,7 +7,9 @@ import java.util.IdentityHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What each operator of a plan did in a run. Confined to the statement's thread. */
+/**
+ * The measurements of all operators of a plan in one execution. Confined to the statement's thread.
+ */
 public final class QueryProfile {
   private final IdentityHashMap<PhysicalPlan, OperatorProfile> operators = new IdentityHashMap<>();
   private final IdentityHashMap<Object, OperatorProfile> bound = new IdentityHashMap<>();

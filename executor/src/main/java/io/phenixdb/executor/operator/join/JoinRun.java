@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one run of a hash join gets by with its memory. Confined to one thread.
+ * One execution of a hash join within its memory budget. Confined to one thread.
  *
  * <p>Steps: (1) read the right side; while it fits the work memory, join in memory. (2) Otherwise
  * deal both sides to temporary files by a hash of their keys and join the pairs of files one after

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a modification evaluates over whole rows of its table.
+ * The expressions that a modification evaluates over whole rows of its table.
  *
  * @param checks CHECK constraints that must not be false
  * @param returning RETURNING, empty for none

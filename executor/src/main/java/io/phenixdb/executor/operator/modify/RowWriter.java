@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Where the changes of a modification go. Confined to the statement's thread. */
+/** The destination of a modification's row changes. Confined to the statement's thread. */
 interface RowWriter {
 
   /** Inserts rows; returns the ids by which the statement would find them, none if it would not. */

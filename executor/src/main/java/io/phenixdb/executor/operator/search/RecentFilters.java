@@ -7,8 +7,8 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows pass the filters of recent searches, so that a filter that comes again is not asked
- * about every row again. A bit a row, at most 64 MiB in all. Thread-safe; one a database.
+ * Caches the rows that pass the filters of recent searches. A bit a row, at most 64 MiB in all.
+ * Thread-safe; one a database.
  *
  * <p>What is known stays true: a row's version passes a filter or does not, for ever. Rows that
  * came later are looked at when they are needed; rows that are gone are invisible to every search.

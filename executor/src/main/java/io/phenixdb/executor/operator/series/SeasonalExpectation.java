@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator.series;
 
 /**
- * What a series was at the same time of the last seasons: the median of five. Rows need not be
- * evenly spaced; a season that has no row near the time is passed over. Confined to one series,
- * whose rows are asked for in their order.
+ * The seasonal baseline of a series: the median of the same time in the last five seasons. Rows
+ * need not be evenly spaced; a season that has no row near the time is passed over. Confined to one
+ * series, whose rows are asked for in their order.
  */
 final class SeasonalExpectation {
   private static final int SEASONS = 5;

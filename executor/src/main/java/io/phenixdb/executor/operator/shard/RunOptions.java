@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a fragment runs on one shard.
+ * The options for running a plan fragment on one shard.
  *
  * @param narrowings the filters of the joins above the gather
  * @param readsAhead whether all rows are wanted, so that several threads may read them

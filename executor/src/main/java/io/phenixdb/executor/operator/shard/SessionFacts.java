@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a fragment may ask of its session. Functions that need more are not in fragments.
+ * The session values that a plan fragment can read. Functions that need more are not in fragments.
  *
  * @param settings those of {@link #SETTINGS} that the session has
  */

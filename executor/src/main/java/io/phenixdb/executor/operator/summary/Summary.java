@@ -3,8 +3,8 @@ package io.phenixdb.executor.operator.summary;
 import io.phenixdb.storage.column.codec.ByteWriter;
 
 /**
- * What is kept of the values of a group. Its bytes do not depend on the order in which values and
- * other summaries came. Confined to one thread.
+ * The aggregate state that summarizes the values of a group. Its bytes do not depend on the order
+ * in which values and other summaries came. Confined to one thread.
  */
 public sealed interface Summary
     permits PercentileSketch, DistinctSketch, WeightedPoints, WeightedSpans {

@@ -3,7 +3,7 @@ package io.phenixdb.executor.operator.summary;
 import io.phenixdb.executor.value.Errors;
 import java.util.Locale;
 
-/** What a series is taken to be between two of its points. */
+/** The interpolation of a series between two of its points. */
 public enum Weighting {
   /** The earlier value: the last observation is carried forward. */
   LOCF,

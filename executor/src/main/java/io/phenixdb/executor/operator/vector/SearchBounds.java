@@ -7,7 +7,7 @@ import io.phenixdb.executor.value.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many rows a search wants, and how far they may be.
+ * The row limit and the radius of a vector search.
  *
  * @param count most rows for each query, {@code Integer.MAX_VALUE - 8} for all within the radius
  * @param radius largest distance, infinite for none; NaN when it is NULL: nothing is within

@@ -12,9 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sessions with tokens of one database share: the request rates of their tokens, and a
- * thread that ends them when their tokens lapse. It runs while there are such sessions.
- * Thread-safe.
+ * Limits the request rates of a database's tokens, and ends sessions whose tokens have expired. It
+ * runs while there are such sessions. Thread-safe.
  */
 public final class TokenSessions {
   private static final Duration PAUSE = Duration.ofMillis(200);

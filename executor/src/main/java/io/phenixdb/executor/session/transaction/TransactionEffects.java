@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the end of the session's transaction does beside storing or forgetting rows, in the order in
- * which statements have asked for it. Confined to the session.
+ * The side effects of a transaction's commit or rollback, in the order of their registration.
+ * Confined to the session.
  */
 public final class TransactionEffects {
   private final Channels channels;

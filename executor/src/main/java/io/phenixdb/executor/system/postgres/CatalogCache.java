@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What has been computed for one version of the catalog. It fills on demand. Thread-safe. */
+/** Caches values that are computed from one catalog version. It fills on demand. Thread-safe. */
 final class CatalogCache {
   private static final int MAX_PARTIAL_TABLES = 256;
 

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * What this node's statements have done since the database was opened, including work that was
+ * The counters of this node's statements since the database was opened, including work that was
  * rolled back. Thread-safe.
  */
 public final class DatabaseCounters {

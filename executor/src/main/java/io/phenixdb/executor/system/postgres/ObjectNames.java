@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code regclass} and its kin do: names of objects for OIDs and OIDs for names, as one
- * session writes them. Immutable.
+ * Converts between OIDs and object names for {@code regclass} and the related types, as one session
+ * spells them. Immutable.
  */
 final class ObjectNames {
   private static final Pattern PART = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^.\"]+");

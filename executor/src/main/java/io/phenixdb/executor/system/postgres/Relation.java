@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What pg_class lists: a table, view, index, sequence or property graph. Immutable.
+ * A row of pg_class: a table, view, index, sequence or property graph. Immutable.
  *
  * @param name with its schema as the catalog knows it
  * @param kind the letter of {@code relkind}

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a session calls the schemas, and where it looks names up. Immutable.
+ * The schema names and the search path of a session. Immutable.
  *
  * @param defaultName the name of the default schema
  * @param searchPath the schemas of names without one, as the catalog knows them, in their order

@@ -16,7 +16,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the names in FROM mean at the place of a call that is expanded. Confined to one statement.
+ * Resolves the table names in FROM for a call that is being expanded. Confined to one statement.
  */
 public record TableNames(ExpressionBinder binder, Scope scope) {
   /** The base table that a name means, or of which it means a partition; else null. */

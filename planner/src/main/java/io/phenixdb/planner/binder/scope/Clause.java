@@ -4,7 +4,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import org.apache.calcite.sql.SqlNode;
 
-/** Where an expression stands. This decides which kinds of functions it may call. */
+/** The clause that contains an expression. This decides which kinds of functions it may call. */
 public enum Clause {
   SELECT("the select list", true, true, true),
   ORDER_BY("ORDER BY", true, true, true),

@@ -9,9 +9,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWindow;
 
 /**
- * What the expressions of one SELECT need to be computed below them: aggregates, window functions
- * and set-returning functions. Each result is a column with an id of its own, and equal calls share
- * it. Confined to one thread.
+ * The calls that are computed below the select list of one SELECT: aggregates, window functions and
+ * set-returning functions. Each result is a column with an id of its own, and equal calls share it.
+ * Confined to one thread.
  */
 public final class QueryLevel {
   private final Map<AggregateUse, RexInputRef> aggregates = new LinkedHashMap<>();

@@ -16,8 +16,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What names mean at one place of a statement. A name that this scope lacks is looked up in its
- * parent. Immutable.
+ * The names that are in scope at one place of a statement. A name that this scope lacks is looked
+ * up in its parent. Immutable.
  *
  * @param level the query that collects the aggregates and window functions called here
  * @param tables the queries that WITH names

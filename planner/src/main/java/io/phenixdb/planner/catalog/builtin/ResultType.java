@@ -3,7 +3,7 @@ package io.phenixdb.planner.catalog.builtin;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.VectorElement;
 
-/** Where the type of a function's result comes from. */
+/** The rule that derives a function's result type. */
 public sealed interface ResultType {
 
   /** The same type for all arguments. */

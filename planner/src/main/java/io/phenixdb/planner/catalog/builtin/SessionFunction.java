@@ -9,7 +9,7 @@ import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.storage.column.type.DataType;
 
-/** What the session and the database know: functions that need the statement that runs. */
+/** Functions that read the state of the session or the database. */
 public enum SessionFunction implements ScalarFunction {
   CURRENT_USER(
       takes()

@@ -9,8 +9,9 @@ import static io.phenixdb.storage.column.type.DataType.INTEGER;
 import static io.phenixdb.storage.column.type.DataType.array;
 
 /**
- * What the queries of continuous aggregates tell stale rows by. Spans of time are arrays: the
- * {@link io.phenixdb.storage.engine.read.TimeSpans#bounds}. Scans skip blocks by both conditions.
+ * Functions with which the queries of continuous aggregates identify stale rows. Spans of time are
+ * arrays: the {@link io.phenixdb.storage.engine.read.TimeSpans#bounds}. Scans skip blocks by both
+ * conditions.
  */
 public enum SpanFunction implements ScalarFunction {
   /**

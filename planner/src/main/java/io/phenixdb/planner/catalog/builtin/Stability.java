@@ -1,6 +1,6 @@
 package io.phenixdb.planner.catalog.builtin;
 
-/** How long equal arguments give equal results. */
+/** The volatility of a function: for how long equal arguments give equal results. */
 public enum Stability {
   /** For ever: results may be stored, and computed while a statement is planned. */
   IMMUTABLE,

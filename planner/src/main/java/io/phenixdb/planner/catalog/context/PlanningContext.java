@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What planning a statement depends on.
+ * The inputs of planning a statement.
  *
  * @param catalog the catalog of the transaction
  * @param schema the current schema, where unqualified names are looked up

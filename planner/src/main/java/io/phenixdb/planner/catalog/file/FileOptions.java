@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a statement says about how a file is written. Immutable. An option has one value or a list;
- * reading a value that is none raises 22023 with the option's name.
+ * The format options that a statement gives for a file. Immutable. An option has one value or a
+ * list; reading a value that is none raises 22023 with the option's name.
  */
 public final class FileOptions {
   /** No options. */

@@ -3,7 +3,7 @@ package io.phenixdb.planner.catalog.file;
 import java.util.List;
 
 /**
- * What a statement says about the files that it reads.
+ * The files that a statement reads, with their options.
  *
  * @param names of files, or patterns such as {@code data/*.csv}
  * @param format its name, or empty when the files' names tell it

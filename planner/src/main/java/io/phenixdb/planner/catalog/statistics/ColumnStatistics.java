@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about the values of a column, from a sample of it. Values are {@code Long}, {@code
- * Double} or {@code byte[]} (compared as unsigned bytes), as storage keeps them. Immutable.
+ * The statistics of a column, from a sample of its values. Values are {@code Long}, {@code Double}
+ * or {@code byte[]} (compared as unsigned bytes), as storage keeps them. Immutable.
  *
  * @param distinct estimated number of distinct values other than NULL, at least 1
  * @param nullShare share of NULLs, 0 to 1

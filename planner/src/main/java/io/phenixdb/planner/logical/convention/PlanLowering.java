@@ -11,7 +11,9 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 
-/** What a relational expression needs to become a physical plan. Confined to one planning. */
+/**
+ * The services for lowering a relational expression to a physical plan. Confined to one planning.
+ */
 public interface PlanLowering {
 
   /** What the planning depends on: catalog, schema, statistics. */

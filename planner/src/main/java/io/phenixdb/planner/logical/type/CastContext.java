@@ -2,7 +2,7 @@ package io.phenixdb.planner.logical.type;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where a conversion happens without being written. Each context includes those before it. */
+/** The contexts in which a cast is applied implicitly. Each context includes those before it. */
 public enum CastContext {
   /** Wherever an operator or function needs it. */
   IMPLICIT,

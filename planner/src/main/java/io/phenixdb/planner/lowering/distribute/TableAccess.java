@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an operator reads a table, and what follows for its place.
+ * An operator's access to a table, which determines where the operator can run.
  *
  * @param columns ordinals or pseudo-columns that it reads
  * @param filter over these columns

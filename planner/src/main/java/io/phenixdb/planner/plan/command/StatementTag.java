@@ -7,8 +7,8 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import java.util.List;
 
 /**
- * What a statement does, in the words with which PostgreSQL tells that it is done: {@code INSERT},
- * {@code CREATE TABLE}, {@code COMMIT}. Stateless.
+ * PostgreSQL's command tag of a statement: {@code INSERT}, {@code CREATE TABLE}, {@code COMMIT}.
+ * Stateless.
  */
 public final class StatementTag {
   public static final String SELECT = "SELECT";

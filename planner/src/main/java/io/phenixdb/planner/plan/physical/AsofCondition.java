@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an ASOF join asks of a pair of rows besides equal keys, and the parts of it by which right
- * rows can be passed over without trying each.
+ * The condition of an ASOF join beyond its equality keys, with the parts that let it skip right
+ * rows.
  *
  * @param whole over the left columns, then the right ones
  * @param limits over the same: what, once it is not true, is not for any farther right row either

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells queries that change something beside giving rows, such as the next value of a sequence:
- * they have to run whether or not somebody reads the rows. Stateless.
+ * Detects queries with side effects, such as advancing a sequence; they run even if their rows are
+ * not read. Stateless.
  */
 public final class Effects {
   private Effects() {}

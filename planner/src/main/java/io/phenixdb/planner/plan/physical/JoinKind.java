@@ -1,7 +1,7 @@
 package io.phenixdb.planner.plan.physical;
 
 /**
- * What a join returns. SEMI and ANTI return left columns alone, RIGHT_SEMI and RIGHT_ANTI right
+ * The type of a join. SEMI and ANTI return left columns alone, RIGHT_SEMI and RIGHT_ANTI right
  * columns alone; the others left columns, then right columns.
  */
 public enum JoinKind {

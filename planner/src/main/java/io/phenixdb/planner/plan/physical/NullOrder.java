@@ -1,6 +1,6 @@
 package io.phenixdb.planner.plan.physical;
 
-/** Where the rows without a value stand in an order. */
+/** The position of NULLs in a sort order. */
 public enum NullOrder {
   FIRST,
   LAST

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a path expansion tells about each path beside its ends and its length. */
+/** An output of a path expansion, beyond the ends and the length of each path. */
 public sealed interface PathOutput {
   /** The type of the column. */
   DataType type();

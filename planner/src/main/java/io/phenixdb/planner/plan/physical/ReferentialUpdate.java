@@ -3,8 +3,8 @@ package io.phenixdb.planner.plan.physical;
 import java.util.List;
 
 /**
- * What follows for the rows that a referential action changes. All expressions are over the columns
- * of the table.
+ * The follow-up work for the rows that a referential action changes. All expressions are over the
+ * columns of the table.
  *
  * @param row the whole row to store, with defaults and generated columns computed
  * @param checks conditions on that row

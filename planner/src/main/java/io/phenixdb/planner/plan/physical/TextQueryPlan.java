@@ -4,7 +4,7 @@ import io.phenixdb.storage.index.text.QueryMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search by words looks for.
+ * The query of a full-text search.
  *
  * @param text a constant or parameter: the query
  * @param typos whether words are found in spite of typing errors

@@ -5,7 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
 import org.jspecify.annotations.Nullable;
 
-/** What a dump needs of a database beside its catalog and its rows. */
+/** The database state that a dump needs beside the catalog and the rows. */
 public interface DumpState {
   /** The value that a sequence gave last or, before it gave any, its first one. */
   SequencePlace place(SequenceDefinition sequence);

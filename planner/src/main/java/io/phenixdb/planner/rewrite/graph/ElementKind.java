@@ -1,6 +1,6 @@
 package io.phenixdb.planner.rewrite.graph;
 
-/** What an element variable of a pattern stands for. */
+/** The kind of graph element that a pattern variable denotes. */
 enum ElementKind {
   VERTEX("vertex"),
   EDGE("edge");

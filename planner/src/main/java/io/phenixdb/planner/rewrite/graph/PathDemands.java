@@ -4,7 +4,9 @@ import io.phenixdb.planner.plan.physical.PathOutput;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the expressions of a statement ask of the paths of a link; filled while they are read. */
+/**
+ * The path properties that a statement's expressions need of a link; collected while they are read.
+ */
 final class PathDemands {
   private final List<PathOutput> outputs = new ArrayList<>();
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the statements within a routine can name beside the objects of the catalog. */
+/** The variables that are visible to the statements of a routine. */
 public interface Variables {
   /**
    * The type of a variable or of a field of one; null for a name that is neither.

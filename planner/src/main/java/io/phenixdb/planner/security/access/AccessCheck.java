@@ -22,7 +22,7 @@ import io.phenixdb.storage.error.SqlState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user of a planning context may do; each check raises 42501 when it may not. Stateless
+ * Checks the privileges of the user of a planning context; a failed check raises 42501. Stateless
  * but for the context.
  */
 public final class AccessCheck {

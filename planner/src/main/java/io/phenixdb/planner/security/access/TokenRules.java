@@ -12,8 +12,8 @@ import io.phenixdb.storage.catalog.access.TokenLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the token of a session withholds from its role. The rules also hold for superusers and in
- * SECURITY DEFINER functions. Each check raises 42501.
+ * Enforces the restrictions that a session's token places on its role. The rules also hold for
+ * superusers and in SECURITY DEFINER functions. Each check raises 42501.
  *
  * <p>Views, policies, defaults and constraints may read tables that the token does not list: the
  * holder of a narrowed token cannot write such definitions.

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** What is special about statements that change a foreign table. */
+/** The planning rules for statements that change a foreign table. */
 final class ForeignChanges {
   private ForeignChanges() {}
 

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** What the partitions of a table demand of new rows. */
+/** The partition constraints on new rows. */
 record PartitionChecks(TableDefinition table, StatementScope scope) {
 
   /**

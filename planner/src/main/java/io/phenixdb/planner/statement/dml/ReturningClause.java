@@ -33,7 +33,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a modification gives back: RETURNING, or the generated keys that a client asked for.
+ * The output of a modification: RETURNING, or the generated keys that a client asked for.
  *
  * @param expressions over the columns of a changed row
  * @param list null, or a RETURNING with subqueries that a query over the rows of {@code

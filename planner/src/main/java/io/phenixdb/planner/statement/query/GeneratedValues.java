@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * What the generated columns of tables hold: expressions over their columns, in the columns' types.
+ * The definitions of generated columns: expressions over their columns, in the columns' types.
  * Confined to one statement.
  */
 final class GeneratedValues {

@@ -2,7 +2,7 @@ package io.phenixdb.server.postgres.login;
 
 import java.util.Map;
 
-/** What a client has opened a connection for. */
+/** The request with which a client opens a connection. */
 public sealed interface Opening {
 
   /**

@@ -1,7 +1,7 @@
 package io.phenixdb.server.postgres.session;
 
 /**
- * What one client may take.
+ * The resource limits of one session.
  *
  * @param messageBytes length of a message
  * @param statements prepared at a time

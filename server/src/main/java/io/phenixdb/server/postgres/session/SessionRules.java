@@ -6,7 +6,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * What a session goes by that all sessions share.
+ * The configuration that all sessions of the port share.
  *
  * @param limits asked for each time
  * @param admission lets each request in, or raises why not

@@ -12,8 +12,8 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored in a password's place: its Argon2id digest (RFC 9106) under a random salt, with
- * the costs that it was made with, so that costs can be raised and old verifiers still be checked.
+ * The stored verifier of a password: its Argon2id digest (RFC 9106) under a random salt, with the
+ * costs that it was made with, so that costs can be raised and old verifiers still be checked.
  * Stateless and thread-safe; a digest takes {@value #MEMORY_KIB} KiB and some ten milliseconds.
  *
  * <p>The text has the usual form {@code $argon2id$v=19$m=19456,t=2,p=1$SALT$DIGEST}. Behind it

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.catalog.access;
 
-/** What may be granted on an object. Its names are stored in the log and the manifest. */
+/** A privilege on an object. Its names are stored in the log and the manifest. */
 public enum Privilege {
   /** Reading rows of a table or view, or patterns of a graph. */
   SELECT,

@@ -11,8 +11,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What a server needs to know of a password for SCRAM-SHA-256 (RFC 5802, RFC 7677), by which a
- * client shows that it has the password without sending it. Immutable; the arrays are not changed.
+ * The stored verifier of a password for SCRAM-SHA-256 (RFC 5802, RFC 7677). Immutable; the arrays
+ * are not changed.
  *
  * @param iterations of PBKDF2
  * @param salt of PBKDF2

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.catalog.access;
 
 /**
- * What the catalog keeps of a token. The token itself cannot be computed from it.
+ * The catalog entry of a token. The token itself cannot be computed from it.
  *
  * @param name unique in the database
  * @param parent the name of the token that created it, or empty

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a token withholds from its role. Immutable.
+ * The restrictions that a token places on its role. Immutable.
  *
  * @param tables the tables, views and sequences that statements may name; empty for all
  * @param actions the privileges that statements may use on them; empty for all

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.column.batch;
 
 /**
- * What arrays take of the heap. The garbage collector gives a large one whole regions to itself: a
- * block of 4,096 vectors may take half as much again as its numbers. Stateless.
+ * Estimates the heap size of arrays. The garbage collector gives a large one whole regions to
+ * itself: a block of 4,096 vectors may take half as much again as its numbers. Stateless.
  */
 public final class HeapArrays {
   private static final int HEADER_BYTES = 16;

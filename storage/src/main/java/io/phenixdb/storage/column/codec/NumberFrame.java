@@ -1,8 +1,7 @@
 package io.phenixdb.storage.column.codec;
 
 /**
- * What it would take to keep numbers as differences to their smallest, all with the same few bits,
- * and those that need more besides. Immutable.
+ * The size of a frame-of-reference encoding with exceptions for some numbers. Immutable.
  *
  * @param base the smallest number
  * @param bits of a difference; 0 when all are the same

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.column.type;
 
-/** How the values of a type lie in a column vector; see {@link TypeKind}. */
+/** The physical layout of a type in a column vector; see {@link TypeKind}. */
 public enum Layout {
   LONG,
   DOUBLE,

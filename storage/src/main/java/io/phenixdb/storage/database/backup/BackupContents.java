@@ -3,7 +3,7 @@ package io.phenixdb.storage.database.backup;
 import java.util.List;
 
 /**
- * What a backup is made of. Its components are the members of BACKUP.json: renaming one changes the
+ * The contents of a backup. Its components are the members of BACKUP.json: renaming one changes the
  * format.
  *
  * @param databaseId the database that it belongs to

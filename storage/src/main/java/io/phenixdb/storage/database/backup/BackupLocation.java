@@ -12,7 +12,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** Where backups are: in a folder, or in an object store as if it were one. Stateless. */
+/** The location of backups: a folder, or a prefix in an object store. Stateless. */
 public final class BackupLocation {
   private static final String FILE = "file://";
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup reads of a running database.
+ * The parts of a running database that a backup reads.
  *
  * @param manifest whose files nobody deletes while the backup runs
  * @param local folder of HOT and WARM segments and end marks

@@ -6,8 +6,8 @@ import io.phenixdb.storage.index.pgm.HalfLives;
 import java.util.function.Consumer;
 
 /**
- * How likely the edges of one edge table are to lead on, as one transaction sees it at one moment:
- * the probabilities of the edges that leave a vertex sum to 1. Where nothing was learned they are
+ * The transition probabilities of one edge table, as one transaction sees them at one moment: the
+ * probabilities of the edges that leave a vertex sum to 1. Where nothing was learned they are
  * equal. Confined to the transaction's thread.
  */
 public interface LearnedEdges {

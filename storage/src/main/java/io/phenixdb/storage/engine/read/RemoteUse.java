@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine.read;
 
 /**
- * What was asked of object stores in the network.
+ * Counts the requests to object stores.
  *
  * @param bytes asked for
  * @param nanos spent waiting for answers

@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine.read;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reader of a derived index needs of its transaction: visibility of row versions and the
+ * The transaction state that a reader of a derived index uses: visibility of row versions and the
  * transaction's own rows.
  */
 public interface RowSource {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What to read from a table.
+ * The parameters of a table scan.
  *
  * @param columns ordinals of the columns to return, in order; {@link #ROW_ID}, {@link #TIER},
  *     {@link #WRITTEN} and {@link #LAST_READ} are pseudo-columns

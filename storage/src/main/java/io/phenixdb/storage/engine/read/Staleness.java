@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction finds in the {@link StaleTable} of a continuous aggregate.
+ * The entries that a transaction sees in the {@link StaleTable} of a continuous aggregate.
  *
  * @param stateRowId id of the row of {@link StaleTable.Kind#STATE}
  * @param state its values by ordinal; not to be changed

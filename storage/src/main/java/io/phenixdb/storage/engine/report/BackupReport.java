@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a backup, a verification or a restore did.
+ * The result of a backup, a verification or a restore.
  *
  * @param files files of segments, end marks, manifests and log that belong to it
  * @param bytes their size

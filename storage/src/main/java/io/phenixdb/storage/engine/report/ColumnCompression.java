@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine.report;
 import java.util.List;
 
 /**
- * How the values of a column lie in a table's segments.
+ * The compression of a column in a table's segments.
  *
  * @param codecs names of the codecs of its blocks, those of most values first
  * @param values of all row versions

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.engine.report;
 
 /**
- * What a table has in a tier that is an object store.
+ * A table's usage of an object store tier.
  *
  * @param storedBytes what is there
  * @param waitingBytes what is to go there and lies on the local disk

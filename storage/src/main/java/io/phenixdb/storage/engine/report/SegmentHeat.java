@@ -3,8 +3,8 @@ package io.phenixdb.storage.engine.report;
 import io.phenixdb.storage.catalog.Tier;
 
 /**
- * How much a segment is read, as far as this machine remembers. A read counts half after a day, a
- * quarter after two.
+ * The read statistics of a segment on this node. A read counts half after a day, a quarter after
+ * two.
  *
  * @param rows row versions in its file
  * @param bytes size of its file

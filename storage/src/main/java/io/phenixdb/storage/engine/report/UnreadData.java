@@ -1,6 +1,6 @@
 package io.phenixdb.storage.engine.report;
 
-/** The rows in blocks that nobody has read for some time, and their share of the files. */
+/** The rows in blocks that have not been read for some time, and their share of the files. */
 public record UnreadData(long rows, long bytes) {
   /** Nothing. */
   public static final UnreadData NONE = new UnreadData(0, 0);

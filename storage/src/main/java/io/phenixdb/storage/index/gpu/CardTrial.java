@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * What a card has to pass before it is used: for every distance its keys bound the processor's
+ * The self-test of a GPU before it is used: for every distance its keys bound the processor's
  * ranks, and closely; it finds the same leaves of a tree; and it scans faster than one core.
  * Stateless.
  */

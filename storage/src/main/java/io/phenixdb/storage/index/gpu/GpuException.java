@@ -1,6 +1,6 @@
 package io.phenixdb.storage.index.gpu;
 
-/** Why a card does not do a piece of work. Never leaves this package. */
+/** A failure or refusal of GPU work. Never leaves this package. */
 sealed class GpuException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.gpu;
 import io.phenixdb.storage.index.vector.Ranking;
 
 /**
- * What the keys of the kernel {@code measure} say about the ranks of one query. Immutable.
+ * The bounds on a query's ranks that follow from the keys of the kernel {@code measure}. Immutable.
  *
  * <p>Card and processor add the same terms in different orders. Each sum of d terms is off by at
  * most about (d + 2) u times the sum of their magnitudes, u = 2^-24, whatever the order; so the two

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.pgm;
 
 /**
- * What is remembered of an edge's uses. Immutable.
+ * The usage statistics of an edge. Immutable.
  *
  * @param counts for each half-life of {@link LearningRule}, as of the last use; not to be changed
  * @param times how often the edge was used since it was remembered

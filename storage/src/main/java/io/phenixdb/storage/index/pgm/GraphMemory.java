@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a graph has its arrays: small ones on the heap, large ones in mapped files, of which the
- * operating system keeps in memory what is read. Thread-safe.
+ * Allocates the arrays of a graph: small ones on the heap, and large ones in mapped files.
+ * Thread-safe.
  */
 @FunctionalInterface
 public interface GraphMemory {

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.index.pgm;
 
 /**
- * How well the half-lives of {@link LearningRule} have told the uses of an edge table's edges
- * beforehand. Immutable.
+ * Measures how well each half-life of {@link LearningRule} has predicted the uses of an edge table.
+ * Immutable.
  *
  * @param bits the surprise of each half-life over about the last thousand uses; not to be changed
  */

@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.pgm;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How an edge learns from use. Stateless.
+ * The rule that updates an edge's weight from its uses. Stateless.
  *
  * <ol>
  *   <li>Uses are counted. A count loses half of itself in a day, in a month, and in a year: three

@@ -4,9 +4,8 @@ import io.phenixdb.storage.index.vector.SearchCancellation;
 import java.util.function.IntConsumer;
 
 /**
- * What a long computation over a graph asks its caller: whether it may go on, whether it may hold
- * so much memory, and threads that help. Used by the computation's thread; the tasks of {@link
- * #inParallel} may call {@link #check}.
+ * Provides cancellation, memory accounting and worker threads to a long graph computation. Used by
+ * the computation's thread; the tasks of {@link #inParallel} may call {@link #check}.
  */
 public interface SearchGuard {
   /** Ends with the interruption of the thread alone, counts no memory and gives no help. */

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 /**
- * How widely to search.
+ * The effort parameters of a tree search.
  *
  * @param leaves leaves to scan
  * @param beam inner nodes to open on each level

@@ -5,7 +5,7 @@ import io.phenixdb.storage.index.proximity.GraphOptions;
 import io.phenixdb.storage.index.vector.StructureReader;
 import java.util.function.Supplier;
 
-/** What tells the index methods apart that arrange vectors in a tree of clusters. Immutable. */
+/** The differences between the index methods that use a tree of clusters. Immutable. */
 interface TreeMethod {
   /** The tree over so many vectors. */
   TreeShape shape(long vectors);

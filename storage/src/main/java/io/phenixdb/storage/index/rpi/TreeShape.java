@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 /**
- * How wide a tree is.
+ * The fanout and leaf size of a tree.
  *
  * @param fanout most children of an inner node, 4 to 64
  * @param targetLeaf vectors that a leaf aims for: it splits above twice as many and is dissolved

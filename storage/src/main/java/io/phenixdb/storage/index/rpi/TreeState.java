@@ -4,7 +4,7 @@ import io.phenixdb.storage.index.vector.FreshSlots;
 import io.phenixdb.storage.index.vector.IndexSpace;
 
 /**
- * What one search sees: a version of the tree and the fresh vectors that are not in it yet.
+ * The snapshot of one search: a version of the tree and the fresh vectors that are not in it yet.
  * Immutable.
  *
  * @param leafCount leaves of the tree

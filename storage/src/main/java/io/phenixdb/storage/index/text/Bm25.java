@@ -1,7 +1,8 @@
 package io.phenixdb.storage.index.text;
 
 /**
- * How well a text fits a word: BM25 (Robertson and Zaragoza, 2009) with k1 = 1.2 and b = 0.75.
+ * The relevance of a text for a word: BM25 (Robertson and Zaragoza, 2009) with k1 = 1.2 and b =
+ * 0.75.
  *
  * <p>The length of a text is kept in a byte: exact up to 63 words, within an eighth beyond. What is
  * found by an index and what is computed from a text are the same number: scores are multiples of

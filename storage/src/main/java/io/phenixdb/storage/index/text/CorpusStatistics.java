@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.text;
 import java.util.List;
 
 /**
- * What the weights of a query's words depend on.
+ * The corpus statistics from which term weights are computed.
  *
  * @param texts how many there are
  * @param words how many words they have in all

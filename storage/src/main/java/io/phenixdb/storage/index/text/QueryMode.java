@@ -1,6 +1,6 @@
 package io.phenixdb.storage.index.text;
 
-/** How the text of a query is meant. */
+/** The syntax of a full-text query. */
 public enum QueryMode {
   /** Any of the words: {@code MATCH ... AGAINST (... IN NATURAL LANGUAGE MODE)}. */
   NATURAL,

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * What the words of a query count among the texts that there are. Whoever scores with the same
- * weights gets the same numbers. Immutable.
+ * The term weights of a query in a corpus. Whoever scores with the same weights gets the same
+ * numbers. Immutable.
  */
 public final class QueryWeights {
   private final Map<String, Double> weights = new HashMap<>();

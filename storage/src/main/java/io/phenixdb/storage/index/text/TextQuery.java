@@ -4,8 +4,8 @@ import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 
 /**
- * What is looked for in texts. The score of a text that matches is the sum over the words and
- * phrases in it that the query has outside of {@link Clauses#mustNot}.
+ * A parsed full-text query. The score of a text that matches is the sum over the words and phrases
+ * in it that the query has outside of {@link Clauses#mustNot}.
  */
 public sealed interface TextQuery {
   /** Matches no text. */

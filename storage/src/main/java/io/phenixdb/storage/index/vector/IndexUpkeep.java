@@ -7,9 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What the upkeep of every vector index with a structure has in common: the lock of whoever changes
- * the structure, removals that wait while it is held, and the count of changes that makes a
- * measurement due.
+ * The maintenance state of a vector index: the lock of its structure, the removals that wait for
+ * that lock, and the count of changes since the last calibration.
  *
  * <p>Thread-safe; what asks for the lock says so. Additions and removals come from one thread at a
  * time, as {@link VectorIndex} demands.

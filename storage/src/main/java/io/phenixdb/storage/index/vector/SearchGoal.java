@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.vector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search is for.
+ * The query, the filters and the result collector of a vector search.
  *
  * @param filter rows that may count
  * @param asked what they must pass too, or null

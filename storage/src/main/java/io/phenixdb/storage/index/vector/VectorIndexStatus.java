@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 /**
- * How far an index is, and what it knows about its searches of one accuracy.
+ * The build progress of a vector index, and its calibration for one accuracy.
  *
  * @param state what it is doing
  * @param inStructure entries that are part of the structure, the others are ranked one by one

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 /**
- * What a vector search found, nearest first; ties by ascending row id.
+ * The result of a vector search, nearest first; ties by ascending row id.
  *
  * @param rowIds at least {@code count} row ids
  * @param distances the exact distances in the index's metric, as {@link Distances#distance} has

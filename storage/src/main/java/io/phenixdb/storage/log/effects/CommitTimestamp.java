@@ -1,7 +1,7 @@
 package io.phenixdb.storage.log.effects;
 
 /**
- * How commit timestamps are made: milliseconds since 1970 in the upper 44 bits, a counter in the
+ * The layout of commit timestamps: milliseconds since 1970 in the upper 44 bits, a counter in the
  * lower 20. Stateless.
  */
 public final class CommitTimestamp {

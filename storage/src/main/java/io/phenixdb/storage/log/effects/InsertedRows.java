@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Row versions that a commit adds to a table: in memory, or in a file, from which they are read
- * each time that somebody asks for them.
+ * The row versions that a commit adds to a table. They are in memory, or in a file that is read on
+ * each access.
  */
 public final class InsertedRows {
   private final long firstRowId;

@@ -7,7 +7,7 @@ import io.phenixdb.storage.log.LogRecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where something stands in a log that several machines share: the content of a PLACE record.
+ * A position in a replicated log: the content of a PLACE record.
  *
  * @param logId of the shared log; 0 before any
  * @param index of the entry that it ends in

@@ -3,7 +3,7 @@ package io.phenixdb.storage.log.effects;
 import java.util.List;
 
 /**
- * What a commit does to one table.
+ * The changes of a commit to one table.
  *
  * @param ended the versions that it deletes or replaces
  * @param inserted the new versions, ascending by row id

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database is made of at a checkpoint; what came later is in the log. Its components are the
+ * The contents of a database at a checkpoint; later changes are in the log. Its components are the
  * members of MANIFEST.json: renaming one changes the format.
  *
  * @param generation grows with each manifest

@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
- * {@code settings.properties} in a database directory: lines of {@code name = value}, {@code #} for
- * comments, which hold whoever opens the directory. Written by people, read at opening. Stateless.
+ * The file {@code settings.properties} in a database directory: lines of {@code name = value}, and
+ * {@code #} for comments. Written by people, read at opening. Stateless.
  */
 public final class SettingsFile {
   /** Its name in the database directory. */

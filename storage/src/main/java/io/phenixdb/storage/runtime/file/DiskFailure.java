@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What an {@link IOException} of a disk means to a user. Stateless.
+ * Translates a disk's {@link IOException} to an error for the user. Stateless.
  *
  * <p>Java passes on no error number, only the sentence of the operating system, in the language of
  * the machine. What a full disk is called there is asked once, of the device that is always full.

@@ -4,9 +4,9 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Memory outside of the heap that is freed when nobody holds it, and that {@code
- * -XX:MaxDirectMemorySize} does not limit. That flag defaults to the size of the heap and bounds
- * {@link Arena#ofAuto}, while an encrypted database keeps here what a plain one maps from files.
+ * Off-heap memory that is freed once it is unreachable, and that {@code -XX:MaxDirectMemorySize}
+ * does not limit. That flag defaults to the size of the heap and bounds {@link Arena#ofAuto}, while
+ * an encrypted database keeps here what a plain one maps from files.
  *
  * <p>The garbage collector does not feel this memory. So a collection is requested whenever it has
  * grown by half, and by at least the size of the heap. The counters are static because the

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file that somebody saved, in the encoding that it is said to have, or else in UTF-8
- * or UTF-16, as its first bytes tell; a byte-order mark is no text. A byte that does not fit ends
- * it with an exception that names the line. Confined to one thread; closing it closes the stream.
+ * Decodes a text file in a given encoding, or else as UTF-8 or UTF-16 according to its first bytes.
+ * A byte-order mark is skipped. A byte that does not fit ends it with an exception that names the
+ * line. Confined to one thread; closing it closes the stream.
  */
 public final class TextInput extends Reader {
   private static final int BUFFER_BYTES = 1 << 16;

@@ -15,7 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes ask each other outside of branches. Calls about a shard fail unless the node leads it.
+ * The calls between nodes that belong to no transaction branch. Calls about a shard fail unless the
+ * node leads it.
  */
 @WireName("PeerService")
 interface PeerService {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has come from the Raft log and is not applied yet. A part of a commit across shards waits
+ * The records from the Raft log that are not applied yet. A part of a commit across shards waits
  * for its decision, and all that follows waits behind it. Thread-safe.
  */
 public final class ApplyQueue {

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a machine takes part in a cluster.
+ * The cluster options of a node.
  *
  * @param directory of its database
  * @param nodeId which of the nodes it is

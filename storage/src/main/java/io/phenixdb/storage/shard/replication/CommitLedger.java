@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * What a shard's Raft log says about commits across shards: the intents that other shards may still
+ * The state of distributed commits in a shard's Raft log: the intents that other shards may still
  * ask for, and the ceiling of the snapshots that leaders have served. Replaying a part of the log
  * over it gives the same answers. Thread-safe.
  */

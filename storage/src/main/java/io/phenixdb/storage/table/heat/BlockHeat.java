@@ -4,7 +4,7 @@ import io.phenixdb.storage.engine.report.HeatClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of how a block is read.
+ * The read statistics of a block.
  *
  * @param counts how often each row was looked up, as {@link ReadCount} writes it; null when none
  *     was, or nobody has counted

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides which segments of a table to write anew with their rows sorted by class of heat, so that
- * rows that are read often share blocks and stay in memory. Deterministic and stateless.
+ * Chooses the segments to rewrite in the order of heat, so that frequently read rows share blocks
+ * and stay cached. Deterministic and stateless.
  *
  * <ol>
  *   <li>Were the whole table sorted so, the classes would fill the memory that its blocks take by

@@ -9,7 +9,7 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a segment is read: a count a row of the blocks that were looked into, one counter for scans.
+ * The read counters of a segment: one for each row of the blocks with lookups, and one for scans.
  * {@link #lookedUp} and {@link #scanned} are for readers: they take no lock and ask for no time,
  * and may lose a read to each other. Times are those of the next {@link #observe}. Thread-safe.
  */

@@ -13,7 +13,7 @@ import io.phenixdb.storage.index.pgm.LearningRule;
 import java.util.List;
 
 /**
- * How uses of edges stand in rows of a {@link LearnedTable}. One row, whose keys are empty, tells
+ * The encoding of edge uses as rows of a {@link LearnedTable}. One row, whose keys are empty, tells
  * how well the half-lives did: its counts are their bits. Stateless.
  */
 public final class LearnedRows {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which vertices of a graph have a visible row, as far as readers have asked: handed from one to
- * the next while the vertex tables stay as they were. Thread-safe.
+ * Caches the visibility of a graph's vertices. Readers share it while the vertex tables are
+ * unchanged. Thread-safe.
  *
  * <p>Readers write into the same pages without locks: all that see the tables in the same state
  * write the same, and what one does not see yet it finds out for itself.

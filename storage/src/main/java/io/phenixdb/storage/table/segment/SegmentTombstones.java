@@ -9,8 +9,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the rows of a segment have ended, by block and offset; memory is taken for blocks with ended
- * rows alone. One writer, readers without locks, as {@link BlockTombstones} says.
+ * The tombstones of a segment, by block and offset; only blocks with tombstones take memory. One
+ * writer, readers without locks, as {@link BlockTombstones} says.
  */
 public final class SegmentTombstones {
   /** The end of a row that nobody has ended. */

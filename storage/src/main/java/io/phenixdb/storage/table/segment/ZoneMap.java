@@ -16,8 +16,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a block knows about the values of a column: how many are NULL, and the smallest and largest
- * of the others. No bounds where the layout has no order, a value is NaN, or it is too long.
+ * The zone map of a column in a block: its number of NULLs, its minimum and its maximum. No bounds
+ * where the layout has no order, a value is NaN, or it is too long.
  *
  * @param min in {@code order}; null without {@code max}
  */

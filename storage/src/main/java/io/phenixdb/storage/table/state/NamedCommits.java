@@ -4,9 +4,8 @@ import io.phenixdb.storage.log.effects.CommitTimestamp;
 import java.util.Arrays;
 
 /**
- * The last commits of transactions whose ids somebody has asked for, so that he can ask later what
- * became of them. Such an id is odd, which the log tells every machine and every restart.
- * Thread-safe.
+ * The recent commits of transactions whose ids were requested, so that their outcomes can be looked
+ * up. Such an id is odd, which the log tells every machine and every restart. Thread-safe.
  */
 public final class NamedCommits {
   /** What the id of a transaction gets added when it is asked for. */

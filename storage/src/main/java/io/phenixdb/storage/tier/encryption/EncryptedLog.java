@@ -9,7 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A log whose payloads are sealed on their way into another one. Thread-safe. */
+/** A log that encrypts payloads and passes them to another log. Thread-safe. */
 final class EncryptedLog implements CommitLog {
   private final CommitLog log;
   private final LogCipher sealing;

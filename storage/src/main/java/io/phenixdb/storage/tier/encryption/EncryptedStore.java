@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A store in the network whose objects are sealed on their way there. An object is a sealed file
+ * An object store whose objects are encrypted before they are uploaded. An object is a sealed file
  * under its name with {@code .KEY} and {@value #ENDING} behind it, where KEY is the number of its
  * schema's data key, and left out for the key that schemas share. The salt is the SHA-256 of the
  * name, so that reading a part costs one request. That is safe as long as a name never means two

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a database or a backup is encrypted, or that it is not. Everything that reads or writes its
- * files goes through {@link #disk}; for a plain one that is the disk itself. Thread-safe.
+ * The encryption at rest of a database or a backup, which may be off. Everything that reads or
+ * writes its files goes through {@link #disk}; for a plain one that is the disk itself.
+ * Thread-safe.
  */
 public final class Encryption {
   private static final Logger LOGGER = LoggerFactory.getLogger(Encryption.class);

@@ -15,9 +15,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of schemas' keys that are kept where the master key is, a small file each, so that no
- * backup holds them: without its part a key is gone, whatever else somebody has kept. A destroyed
- * part leaves an empty file, which tells it from one that was lost. Thread-safe.
+ * The parts of schema keys that are stored beside the master key, one file each. No backup has
+ * them, so deleting a part destroys its key. A destroyed part leaves an empty file, which tells it
+ * from one that was lost. Thread-safe.
  */
 final class KeyParts {
   private static final int NAME_BYTES = 8;

@@ -6,8 +6,8 @@ import io.phenixdb.storage.tier.encryption.Sealing.Piece;
 import java.util.List;
 
 /**
- * Seals what is written to temporary files with a key that is in memory alone: nobody can read them
- * once the process has ended. Thread-safe.
+ * Encrypts temporary files with a key that is only in memory, so they are unreadable once the
+ * process has ended. Thread-safe.
  */
 public final class ScratchCipher {
   /** What a sealed piece has more than the piece. */

@@ -3,8 +3,8 @@ package io.phenixdb.storage.transaction.journal;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 
 /**
- * What a commit did to one table, for the change feed. Batches are made when they are written:
- * together they may not fit into memory.
+ * The changes of a commit to one table, for the change feed. Batches are made when they are
+ * written: together they may not fit into memory.
  *
  * @param removed rows that the commit removed, as they were
  * @param added rows that it added

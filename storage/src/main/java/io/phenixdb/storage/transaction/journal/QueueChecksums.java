@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of the files of a queue while nobody writes them, since Chronicle keeps none: a flipped
- * bit in what it keeps beside the entries may crash the process that maps the file. Used by one
- * thread at a time.
+ * Checksums of a closed queue's files, since Chronicle has none and a flipped bit in its metadata
+ * may crash the process. Used by one thread at a time.
  *
  * <ol>
  *   <li>Closing a queue seals each of its files: {@code NAME.seal} beside it has the CRC32C of each

@@ -4,8 +4,8 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import io.phenixdb.storage.engine.LockInfo;
 
 /**
- * What can be locked: a committed row of a table, a unique key in it, the whole table, an object of
- * the catalog, or the number of an advisory lock.
+ * A lockable resource: a committed row of a table, a unique key in it, the whole table, an object
+ * of the catalog, or the number of an advisory lock.
  */
 public record Claim(long tableId, long rowId) {
   /** No row has this id. */

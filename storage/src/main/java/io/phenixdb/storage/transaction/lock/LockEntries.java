@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds each lock of a {@link LockTable}. Thread-safe.
+ * The holders of each lock in a {@link LockTable}. Thread-safe.
  *
  * <p>A lock that one transaction alone wants, or that all only share, is an entry of a concurrent
  * map, taken and given back without a mutex. It becomes a {@link LockQueue} when somebody else asks

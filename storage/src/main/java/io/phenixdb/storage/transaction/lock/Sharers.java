@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The holders of a lock in mode SHARE that nobody waits for, as an immutable list. */
+/** The holders of an uncontended SHARE lock, as an immutable list. */
 record Sharers(LockHolder holder, @Nullable Sharers next) implements LockTable.Entry {
   boolean anyMatch(Predicate<LockHolder> test) {
     for (Sharers each = this; each != null; each = each.next) {

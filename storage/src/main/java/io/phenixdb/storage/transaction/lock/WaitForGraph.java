@@ -12,10 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Who waits for whom, and which waits would never end. Guarded by the mutex of its {@link
- * LockTable}.
- */
+/** The wait-for graph, which detects deadlocks. Guarded by the mutex of its {@link LockTable}. */
 final class WaitForGraph {
   private final Map<Object, Waiter> byCaller = new HashMap<>();
   private final Map<Long, Waiter> bySession = new HashMap<>();

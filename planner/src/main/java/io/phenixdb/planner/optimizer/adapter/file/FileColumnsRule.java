@@ -16,7 +16,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Reads of a file the columns alone that somebody asks for.
+ * Prunes the unused columns of a file scan.
  *
  * <pre>
  * Project(c)                    Project(c)

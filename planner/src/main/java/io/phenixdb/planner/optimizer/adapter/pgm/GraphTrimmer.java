@@ -18,10 +18,7 @@ import org.apache.calcite.util.mapping.Mapping;
 import org.apache.calcite.util.mapping.MappingType;
 import org.apache.calcite.util.mapping.Mappings;
 
-/**
- * Takes columns that nobody wants out of expansions and graph algorithms, so that they are not
- * fetched.
- */
+/** Prunes the unused columns of expansions and graph algorithms, so that they are not fetched. */
 public final class GraphTrimmer extends RelFieldTrimmer {
 
   /** A trimmer that builds with the builder. */

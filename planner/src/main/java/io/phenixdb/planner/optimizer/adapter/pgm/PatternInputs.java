@@ -10,7 +10,7 @@ import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator over patterns reads: keys of the vertices that meet conditions. */
+/** The inputs of a pattern operator: keys of the vertices that meet conditions. */
 final class PatternInputs {
   /** Following an edge from one vertex costs about as much as this many from all. */
   private static final double RANDOM_ACCESS_COST = 4;

@@ -7,7 +7,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.jspecify.annotations.Nullable;
 
-/** Why a sort by a distance is no search of the vector index that there is. */
+/** Explains why a sort by distance does not use an existing vector index. */
 public final class UnusedIndex {
   private UnusedIndex() {}
 

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Columns whose values are computed anew for another type. Steps: (1) a new column takes the place
- * and name of the old one, which moves to the end under a name of its own, and what is built on it
+ * Columns whose values are recomputed for another type. Steps: (1) a new column takes the place and
+ * name of the old one, which moves to the end under a name of its own, and what is built on it
  * goes; (2) an UPDATE fills the new column; (3) the old column goes, and what was built on it is
  * built again. Confined to one planning.
  */

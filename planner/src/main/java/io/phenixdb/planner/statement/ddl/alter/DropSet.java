@@ -58,8 +58,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one DROP statement takes away, closed under what needs it, as changes in an order that the
- * catalog accepts. Confined to one planning.
+ * The objects that one DROP statement removes, including dependents, in an order that the catalog
+ * accepts. Confined to one planning.
  */
 public final class DropSet {
   private final DdlScope scope;

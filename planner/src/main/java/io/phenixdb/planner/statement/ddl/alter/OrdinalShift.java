@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What dropping a column does to ordinals: those behind it move up by one.
+ * Renumbers the ordinals after a dropped column.
  *
  * @param dropped ordinal of the dropped column
  */

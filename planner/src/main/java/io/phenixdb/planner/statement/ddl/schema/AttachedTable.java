@@ -20,8 +20,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of the definition of a table that is attached as a partition. It keeps its order of
- * columns, its checks and its partitions. Immutable.
+ * Adapts the definition of a table that is attached as a partition. It keeps its order of columns,
+ * its checks and its partitions. Immutable.
  *
  * @param table the one that is attached
  * @param parent the partitioned table or partition

@@ -26,8 +26,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans materialized views: tables that a query fills and nobody else writes. Everything that reads
- * a table reads them, and they take indexes.
+ * Plans materialized views, which are tables that only their query fills. Everything that reads a
+ * table reads them, and they take indexes.
  */
 public record MaterializedViewPlanner(DdlScope scope) {
 

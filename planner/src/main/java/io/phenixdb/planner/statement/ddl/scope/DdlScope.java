@@ -24,7 +24,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the planning of one definition works with.
+ * The context for planning one DDL statement.
  *
  * @param names lookup of names
  */

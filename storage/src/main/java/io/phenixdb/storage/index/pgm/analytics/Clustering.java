@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.pgm.analytics;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import io.phenixdb.storage.index.pgm.dense.VertexParts;
 
-/** How densely the neighbours of each vertex are connected among themselves. */
+/** Computes the local clustering coefficient of each vertex. */
 public final class Clustering {
   private Clustering() {}
 

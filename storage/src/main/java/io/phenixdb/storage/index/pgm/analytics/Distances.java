@@ -4,7 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 
-/** How far every vertex is from one, in edges or in weights. */
+/** Computes single-source distances, in edges or in weights. */
 public final class Distances {
   /** The depth of a vertex that cannot be reached. */
   public static final int UNREACHABLE = -1;

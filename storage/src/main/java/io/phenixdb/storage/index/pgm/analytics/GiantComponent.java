@@ -5,10 +5,10 @@ import io.phenixdb.storage.index.pgm.dense.EdgeLists;
 import io.phenixdb.storage.index.pgm.dense.VertexParts;
 
 /**
- * What several threads find of the strong components of a graph (Fleischer, Hendrickson and Pınar,
- * On Identifying Strongly Connected Components in Parallel, 2000): the one of the vertex of the
- * most edges, which most vertices of most graphs are in, by searches forward and backward; and
- * vertices that are alone, for nothing else leads to them or from them. O(|V| + |E|).
+ * The parallel phase of finding strongly connected components (Fleischer, Hendrickson and Pınar, On
+ * Identifying Strongly Connected Components in Parallel, 2000). Forward and backward searches find
+ * the component of the vertex with the highest degree, and trimming finds the trivial ones. O(|V| +
+ * |E|).
  */
 final class GiantComponent {
   /** How often vertices that are alone are looked for: each time leaves others alone. */

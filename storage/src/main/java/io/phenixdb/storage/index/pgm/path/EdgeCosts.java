@@ -1,6 +1,6 @@
 package io.phenixdb.storage.index.pgm.path;
 
-/** What it costs to follow an edge. */
+/** The costs of traversing edges. */
 @FunctionalInterface
 public interface EdgeCosts {
   /**

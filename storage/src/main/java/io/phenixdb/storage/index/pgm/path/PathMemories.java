@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What paths remember of the elements behind them, under small numbers; equal memories have equal
- * numbers, so that paths which differ in nothing that matters ahead go on as one. Confined to one
- * thread.
+ * Interns the earlier elements that paths must remember, so that paths with equal state can be
+ * merged. Confined to one thread.
  */
 final class PathMemories {
   /** The memory of no element. */

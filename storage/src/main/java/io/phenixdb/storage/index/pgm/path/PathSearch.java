@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What paths to look for (ISO/IEC 9075-16 path search prefixes and modes).
+ * The specification of a path search (ISO/IEC 9075-16 path search prefixes and modes).
  *
  * @param edges which edges each step follows
  * @param minHops fewest edges, at least 0

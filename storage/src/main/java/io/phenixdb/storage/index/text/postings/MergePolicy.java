@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which parts are merged: eight of about the same size, so that each row is written anew once for
- * every eightfold growth; or one alone of which a quarter is gone. Stateless.
+ * Chooses the parts to merge: eight of about the same size, so that each row is rewritten once for
+ * every eightfold growth, or one in which a quarter of the rows is deleted. Stateless.
  */
 final class MergePolicy {
   private static final int PARTS = 8;

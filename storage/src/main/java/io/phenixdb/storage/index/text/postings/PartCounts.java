@@ -5,7 +5,7 @@ import io.phenixdb.storage.index.text.Spellings;
 import java.util.List;
 
 /**
- * How many texts have words, in all parts of an index at one moment.
+ * The document frequencies over all parts of an index at one moment.
  *
  * @param fresh may have been frozen since, and is no longer written then
  * @param lock of the index, held while the fresh rows are asked

@@ -4,10 +4,10 @@ import io.phenixdb.storage.index.text.Bm25;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in a word's list of documents each block of {@link #SIZE} begins, and what its documents
- * can score at best, whatever the word counts: of those that have the word once, twice and more
- * often it knows the shortest. Of a frequent word it also knows which documents lack it. Immutable;
- * 16 bytes a block, and for a frequent word up to 4 for each of its documents.
+ * The skip data of a posting list: the offset of each block of {@link #SIZE} documents, and its
+ * shortest documents with a term frequency of one, two and more, which bound its scores. Of a
+ * frequent word it also knows which documents lack it. Immutable; 16 bytes a block, and for a
+ * frequent word up to 4 for each of its documents.
  */
 final class PostingBlocks {
   /** Documents of a block, the last one has fewer. */

@@ -3,7 +3,7 @@ package io.phenixdb.storage.index.text.postings;
 import io.phenixdb.storage.index.text.Bm25;
 
 /**
- * What one word of a query counts in documents. The scores of the usual frequencies are kept, as a
+ * Scores documents for one term of a query. The scores of the usual frequencies are kept, as a
  * division is slow. Confined to one thread.
  */
 final class WordScore {
