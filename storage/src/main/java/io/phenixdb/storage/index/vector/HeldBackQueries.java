@@ -31,7 +31,7 @@ public final class HeldBackQueries {
   private static final int MAX_QUERIES = 256;
 
   /** Component differences that the exact answers of a sample may cost. */
-  private static final double EXACT_WORK = 3.2e10;
+  private static final double EXACT_WORK = 2e11;
 
   /** Vectors that are read together, and then compared with each query. */
   private static final int TILE = 8;
