@@ -5,11 +5,15 @@ import static io.phenixdb.cluster.ShardedCluster.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -216,5 +220,45 @@ class ShardCommitFaultsTest extends ShardedClusterFixture {
       });
       assertEquals(sent, heard);
     }
+  }
+
+  @Test
+  void concurrentSessionsLookUpRemoteKeysAndSeeTheirWrites() {
+    nodes.write(
+        "CREATE TABLE tag (name VARCHAR, id INT, uses BIGINT, note VARCHAR[], PRIMARY KEY (name, id)) DISTRIBUTED BY (id)");
+    int node = cluster.leadingNone(1, 2, 3);
+    List<CompletableFuture<Integer>> clients =
+        IntStream.range(0, 8)
+            .mapToObj(id -> ShardedCluster.inThread(() -> lookUpOwnRow(node, id)))
+            .toList();
+    clients.forEach(answered -> assertTrue(answered.join() > 0));
+  }
+
+  /** Returns how many lookups needed no transaction. */
+  private int lookUpOwnRow(int node, int id) {
+    int answered = 0;
+    try (Session session = cluster.connect(node);
+        var select = session.prepare("SELECT uses, note FROM tag WHERE name = ? AND id = ?")) {
+      LocalNodes.run(
+          session,
+          "INSERT INTO tag VALUES ('a', "
+              + id
+              + ", 0, "
+              + (id % 2 == 0 ? "NULL" : "ARRAY['x']")
+              + ")");
+      PointQuery query = Objects.requireNonNull(select.pointQuery());
+      ColumnVector[] columns = new ColumnVector[2];
+      for (int uses = 100 * id; uses < 100 * id + 40; uses++) {
+        LocalNodes.run(session, "UPDATE tag SET uses = " + uses + " WHERE id = " + id);
+        assertTrue(query.run(new Object[] {"b", id}, columns) < 0);
+        int row = query.run(new Object[] {"a", id}, columns);
+        if (row != PointQuery.UNDECIDED) {
+          answered++;
+          assertEquals(uses, ((LongColumn) columns[0]).get(row));
+          assertEquals(id % 2 == 0, columns[1].isNull(row));
+        }
+      }
+    }
+    return answered;
   }
 }

@@ -140,7 +140,7 @@ final class ShardedEngine extends ForwardingEngine {
     }
     CatalogVersion published = first.state().published().catalog();
     return published.version() == catalog.version()
-        ? shards.coordinator().pointReader(published, table, keyColumns, readers)
+        ? shards.coordinator().pointReader(published, table, keyColumns, columns, readers)
         : null;
   }
 

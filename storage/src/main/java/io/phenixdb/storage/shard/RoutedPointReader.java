@@ -8,15 +8,14 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.ShardDirectory;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads single rows, outside of transactions, from the shard that their key selects. Keys of shards
- * that another node leads are left undecided.
- */
+/** Reads single rows, outside of transactions, from the shard that their key selects. */
 final class RoutedPointReader implements PointReader {
   private final ShardDirectory shards;
   private final Router router;
@@ -27,12 +26,17 @@ final class RoutedPointReader implements PointReader {
   /** Of shard 0, which every node has; it is outdated when the node reopens its database. */
   private final PointReader home;
 
+  /** Null if other nodes must not be asked. */
+  private final @Nullable PointLookup remote;
+
   private PointReader last;
+  private @Nullable Tier remoteTier;
 
   private RoutedPointReader(
       ShardDirectory shards,
       Router router,
       List<Integer> keyColumns,
+      @Nullable PointLookup remote,
       IntFunction<@Nullable PointReader> ofShard,
       PointReader home) {
     this.shards = shards;
@@ -41,6 +45,7 @@ final class RoutedPointReader implements PointReader {
     this.ofShard = ofShard;
     this.readers = new PointReader[router.lastShard() + 1];
     this.home = home;
+    this.remote = remote;
     this.last = home;
   }
 
@@ -49,9 +54,10 @@ final class RoutedPointReader implements PointReader {
       ShardDirectory shards,
       Router router,
       List<Integer> keyColumns,
+      @Nullable PointLookup remote,
       IntFunction<@Nullable PointReader> ofShard) {
     return ofShard.apply(0) instanceof PointReader home
-        ? new RoutedPointReader(shards, router, keyColumns, ofShard, home)
+        ? new RoutedPointReader(shards, router, keyColumns, remote, ofShard, home)
         : null;
   }
 
@@ -62,26 +68,45 @@ final class RoutedPointReader implements PointReader {
 
   @Override
   public Tier foundTier() {
-    return last.foundTier();
+    return remoteTier != null ? remoteTier : last.foundTier();
   }
 
   @Override
   public int read(@Nullable Transaction transaction, long key, @Nullable ColumnVector[] columns) {
     DataType type = router.table().columns().get(keyColumns.getFirst()).type();
-    return transaction == null && route(new LongColumn(type, new long[] {key}, null, 1))
-        ? last.read(null, key, columns)
-        : UNDECIDED;
+    if (transaction != null) {
+      return UNDECIDED;
+    }
+    ColumnVector[] keys = {new LongColumn(type, new long[] {key}, null, 1)};
+    int shard = router.shardsOf(keyColumns, keys, 0)[0];
+    return isLocal(shard) ? last.read(null, key, columns) : readRemotely(shard, keys, columns);
   }
 
   @Override
   public int read(
       @Nullable Transaction transaction, ColumnVector[] key, @Nullable ColumnVector[] columns) {
-    return transaction == null && route(key) ? last.read(null, key, columns) : UNDECIDED;
+    if (transaction != null) {
+      return UNDECIDED;
+    }
+    int shard = router.shardsOf(keyColumns, key, 0)[0];
+    return isLocal(shard) ? last.read(null, key, columns) : readRemotely(shard, key, columns);
   }
 
-  /** Makes the reader of a key's shard the last one, if this node can serve it. */
-  private boolean route(ColumnVector... key) {
-    int shard = router.shardsOf(keyColumns, key, 0)[0];
+  private int readRemotely(int shard, ColumnVector[] key, @Nullable ColumnVector[] columns) {
+    if (remote == null
+        || !(shards.lookUpRemotely(shard, remote, key) instanceof PointLookup.Found found)) {
+      return UNDECIDED;
+    }
+    if (found.position() >= 0) {
+      Arrays.setAll(columns, found.rows()::column);
+      remoteTier = found.tier();
+    }
+    return found.position();
+  }
+
+  /** Makes the reader of a shard the last one, if this node can serve it. */
+  private boolean isLocal(int shard) {
+    remoteTier = null;
     if (!shards.servesNewest(shard)) {
       return false;
     }

@@ -9,8 +9,10 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.ConstraintScope;
 import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +70,17 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
       CatalogVersion catalog,
       TableDefinition table,
       List<Integer> keyColumns,
+      int[] columns,
       IntFunction<@Nullable PointReader> readers) {
     Router router = new Router(table, catalog, cells);
+    PointLookup remote =
+        catalog.isLearnedFrom(table.id())
+            ? null
+            : new PointLookup(
+                catalog.version(), table.id(), keyColumns, Arrays.stream(columns).boxed().toList());
     return router.isAtHome()
             || (router.isDeterminedBy(keyColumns) && !catalog.isLearnedFrom(table.id()))
-        ? RoutedPointReader.of(shards, router, keyColumns, readers)
+        ? RoutedPointReader.of(shards, router, keyColumns, remote, readers)
         : null;
   }
 }

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.column.batch.ColumnVector;
+import org.jspecify.annotations.Nullable;
+
 /** The shards of a database, as one node reaches them. Thread-safe. */
 public interface ShardDirectory {
   /** Shard 0 on this node. */
@@ -15,4 +18,13 @@ public interface ShardDirectory {
 
   /** Waits until what shard 0 has logged so far cannot be discarded with a distributed commit. */
   void awaitHomeDecided();
+
+  /**
+   * Has a shard's leader on another node read a key, as {@link #servesNewest} allows; null if it
+   * does not.
+   */
+  default PointLookup.@Nullable Found lookUpRemotely(
+      int shard, PointLookup lookup, ColumnVector[] key) {
+    return null;
+  }
 }

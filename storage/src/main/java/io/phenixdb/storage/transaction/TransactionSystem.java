@@ -83,7 +83,7 @@ public final class TransactionSystem {
   }
 
   /** Where it is recorded what is read, or null. */
-  @Nullable AccessRecorder recorder() {
+  public @Nullable AccessRecorder recorder() {
     return recorder;
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard.distributed;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.NodeCalls;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.runtime.schedule.Scheduler;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.table.state.HybridClock;
 import io.phenixdb.storage.table.state.QuorumWait;
+import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.ShardAccess;
 import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
@@ -57,6 +59,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final Map<Integer, ShardParticipant> participants = new ConcurrentHashMap<>();
   private final ClusterSnapshots snapshots = new ClusterSnapshots(this);
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
+  private final RemoteLookups lookups = new RemoteLookups(this);
   private final ClusterExports exports = new ClusterExports(this);
   private final IntentRecovery recovery = new IntentRecovery(this);
   private final DeadlockDetector deadlocks = new DeadlockDetector(this);
@@ -231,6 +234,16 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
       return true;
     }
     return false;
+  }
+
+  @Override
+  public PointLookup.@Nullable Found lookUpRemotely(
+      int shard, PointLookup lookup, ColumnVector[] key) {
+    return home().recorder() == null ? lookups.lookUp(shard, lookup, key) : null;
+  }
+
+  RemoteLookups lookups() {
+    return lookups;
   }
 
   /** An abort discards nothing else in a Raft log, so there is nothing to wait for. */

@@ -1,11 +1,13 @@
 package io.phenixdb.storage.shard.distributed;
 
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.CommitLedger;
 import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,6 +66,10 @@ interface PeerService {
   @MethodId(2301)
   boolean deliverInOrder(String stream, long firstNumber, List<byte[]> messages);
 
+  /** Reads the row of each key on its shard, if this node leads that. */
+  @MethodId(2302)
+  RemoteLookups.Reply lookUp(PointLookup lookup, int[] shards, Batch keys);
+
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
@@ -102,6 +108,11 @@ interface PeerService {
     public boolean deliverInOrder(String stream, long firstNumber, List<byte[]> messages) {
       node.broadcasts().receive(stream, firstNumber, messages);
       return true;
+    }
+
+    @Override
+    public RemoteLookups.Reply lookUp(PointLookup lookup, int[] shards, Batch keys) {
+      return node.lookups().answer(lookup, shards, keys);
     }
 
     @Override
