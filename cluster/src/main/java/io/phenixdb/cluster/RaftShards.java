@@ -36,7 +36,7 @@ final class RaftShards implements ShardHosting {
   private final RaftLog first;
   private final ServiceChannels channels;
   private final ShardDirectory directory;
-  private final Scheduler background = new Scheduler(() -> {});
+  private final Scheduler background = new Scheduler(() -> parts().host().engines().countFailure());
   private volatile @Nullable Attached attached;
   private volatile boolean started;
 

@@ -156,4 +156,6 @@ final class LocalReplicas implements ReplicaEngines {
       ShardFiles.close(engine);
     }
   }
+
+@Override public void countFailure() { first.upkeep().countFailure(); }
 }

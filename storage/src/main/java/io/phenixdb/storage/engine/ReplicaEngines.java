@@ -48,4 +48,7 @@ public interface ReplicaEngines {
 
   /** Closes the engine of a shard and its log, if it is open. */
   void close(int shard);
+
+/** Counts a failed background task in the metric {@code phenix.background.failures}. */
+void countFailure();
 }
