@@ -64,10 +64,17 @@ final class MemberDictionary {
 
     void addTo(RowIdSet rows) {
       long rowId = 0;
+      long bits = 0;
       for (int i = 0; i < size; i++) {
-        rowId += gaps[i];
-        rows.add(rowId);
+        long next = rowId + gaps[i];
+        if (next >> 6 != rowId >> 6) {
+          rows.addWord(rowId, bits);
+          bits = 0;
+        }
+        rowId = next;
+        bits |= 1L << rowId;
       }
+      rows.addWord(rowId, bits);
     }
   }
 

@@ -20,6 +20,7 @@ public final class RowIdSet implements RowFilter {
   private static final int PAGE_BITS = 16;
   private static final int PAGE_WORDS = 1 << (PAGE_BITS - 6);
   private static final int MOST_PAGES = 1 << 16;
+  private static final int UNROLLED = 4;
 
   private @Nullable long[][] pages = new long[4][];
   private final Roaring64Bitmap others = new Roaring64Bitmap();
@@ -106,7 +107,7 @@ public final class RowIdSet implements RowFilter {
   }
 
   /** Adds the ids that share all but their last six bits with one, by these bits. */
-  private void addWord(long rowId, long bits) {
+  public void addWord(long rowId, long bits) {
     if (rowId >>> PAGE_BITS >= MOST_PAGES) {
       for (long rest = bits; rest != 0; rest &= rest - 1) {
         others.addLong((rowId & -64) + Long.numberOfTrailingZeros(rest));
@@ -240,10 +241,19 @@ public final class RowIdSet implements RowFilter {
     long[] words = pages[page];
     int count = from;
     for (int word = 0; words != null && word < PAGE_WORDS; word++) {
-      for (long rest = words[word]; rest != 0; rest &= rest - 1) {
-        rowIds[count++] =
-            (long) page << PAGE_BITS | (long) word << 6 | Long.numberOfTrailingZeros(rest);
+      long first = (long) page << PAGE_BITS | (long) word << 6;
+      long rest = words[word];
+      int end = count + Long.bitCount(rest);
+      // A fixed number of steps spares a sparse set a mispredicted branch for each word.
+      if (count + UNROLLED <= rowIds.length) {
+        for (int i = 0; i < UNROLLED; i++, rest &= rest - 1) {
+          rowIds[count++] = first + Long.numberOfTrailingZeros(rest);
+        }
       }
+      for (; rest != 0; rest &= rest - 1) {
+        rowIds[count++] = first + Long.numberOfTrailingZeros(rest);
+      }
+      count = end;
     }
     return count;
   }

@@ -32,6 +32,9 @@ final class Sketches {
   private final int blocks;
   private final long maxBytes;
 
+  /** Stands for each page that does not exist. */
+  private final long[] absent;
+
   /** For each row: its offset and slope, which are 0 until it is made, and then its signs. */
   private volatile long[][] pages = {};
 
@@ -44,6 +47,7 @@ final class Sketches {
     this.length = length;
     this.blocks = length / NibbleKernels.BLOCK;
     this.maxBytes = maxBytes;
+    this.absent = new long[blocks + 1 << PAGE_BITS];
   }
 
   long memoryBytes() {
@@ -114,27 +118,31 @@ final class Sketches {
   /** Copies each word of some sketches to its own array. */
   private void gather(long[] rowIds, int from, int count, long[][] words) {
     long[] factors = words[0];
-    gather(rowIds, from, count, 0, factors);
+    long[][] all = pages;
+    long[][] ofRow = new long[count][];
+    int[] starts = new int[count];
+    for (int i = 0; i < count; i++) {
+      long number = rowIds[from + i] >>> PAGE_BITS;
+      ofRow[i] = number < all.length && all[(int) number] instanceof long[] page ? page : absent;
+      starts[i] = start(rowIds[from + i]);
+    }
+    gather(ofRow, starts, 0, factors);
     VarHandle.acquireFence();
     for (int i = 0; i < count; i++) {
       if (factors[i] == 0) {
         factors[i] = make(rowIds[from + i]);
+        ofRow[i] = (int) factors[i] == 0 ? absent : pages[(int) (rowIds[from + i] >>> PAGE_BITS)];
       }
     }
     for (int word = 1; word <= blocks; word++) {
-      gather(rowIds, from, count, word, words[word]);
+      gather(ofRow, starts, word, words[word]);
     }
   }
 
   /** This is a short loop, so that its cache misses overlap. */
-  private void gather(long[] rowIds, int from, int count, int word, long[] out) {
-    long[][] all = pages;
-    for (int i = 0; i < count; i++) {
-      long number = rowIds[from + i] >>> PAGE_BITS;
-      out[i] =
-          number < all.length && all[(int) number] instanceof long[] page
-              ? page[start(rowIds[from + i]) + word]
-              : 0;
+  private static void gather(long[][] pages, int[] starts, int word, long[] out) {
+    for (int i = 0; i < starts.length; i++) {
+      out[i] = pages[i][starts[i] + word];
     }
   }
 
