@@ -157,5 +157,8 @@ final class LocalReplicas implements ReplicaEngines {
     }
   }
 
-@Override public void countFailure() { first.upkeep().countFailure(); }
+  @Override
+  public void countFailure() {
+    first.upkeep().countFailure();
+  }
 }

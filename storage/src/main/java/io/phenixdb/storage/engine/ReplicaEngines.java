@@ -49,6 +49,6 @@ public interface ReplicaEngines {
   /** Closes the engine of a shard and its log, if it is open. */
   void close(int shard);
 
-/** Counts a failed background task in the metric {@code phenix.background.failures}. */
-void countFailure();
+  /** Counts a failed background task in the metric {@code phenix.background.failures}. */
+  void countFailure();
 }
