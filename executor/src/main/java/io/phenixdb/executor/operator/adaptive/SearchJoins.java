@@ -36,6 +36,12 @@ public record SearchJoins(
     @Nullable Operator probe,
     FilterSelectivity share,
     @Nullable Object sharedAs) {
+  /** Whether probing with so many rows costs less than finding all candidates. */
+  boolean canProbe(double rows, ExecutionContext context) {
+    return probe != null
+        && rows <= finder.budget(context.transaction().read(plan.table()).estimatedRows());
+  }
+
   RowGoal.Joins open(ExecutionContext context) {
     return new Run(context);
   }

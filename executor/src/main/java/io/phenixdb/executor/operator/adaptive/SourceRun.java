@@ -46,7 +46,7 @@ final class SourceRun implements AutoCloseable {
         || series.joins() != null
         || exhausted
         || goal
-            <= (joins.probe() != null
+            <= (joins.canProbe(goal, context)
                 ? wanted * WORTH_PROBES
                 : Math.max(wanted * WORTH_CANDIDATES, joins.plan().candidatesFrom()))) {
       return false;
