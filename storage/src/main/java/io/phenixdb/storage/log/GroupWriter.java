@@ -54,7 +54,9 @@ final class GroupWriter {
   private final Condition workCame = queueLock.newCondition();
   private List<BatchGroup.Pending> queue = new ArrayList<>();
 
-  /** Null while the log is idle. */
+  /**
+   * Null while the log is idle. It starts before a batch is queued, when a failure does no harm.
+   */
   private @Nullable Thread thread;
 
   /** The bytes for which the file is known to have room behind all that is in the queue. */
@@ -84,14 +86,6 @@ final class GroupWriter {
     this.threadName = threadName;
   }
 
-  /** The caller holds the queue's lock. */
-  private void wakeThread() {
-    if (thread == null && !closing) {
-      thread = Thread.ofPlatform().daemon().name(threadName).start(this::loop);
-    }
-    workCame.signal();
-  }
-
   /** Why the log takes nothing any more, or null. */
   @Nullable DatabaseException failure() {
     return failure;
@@ -105,13 +99,16 @@ final class GroupWriter {
     queueLock.lock();
     try {
       if (!closing) {
-        queue.add(batch);
+        if (thread == null) {
+          thread = Thread.ofPlatform().daemon().name(threadName).start(this::loop);
+        }
         if (spareBytes > 0) {
           spareBytes =
               batch.large() != null
                   ? 0
                   : spareBytes - batch.batch().stream().mapToLong(Envelope::sizeBytes).sum();
         }
+        queue.add(batch);
         return;
       }
     } finally {
@@ -163,7 +160,7 @@ final class GroupWriter {
     try {
       if (!queue.isEmpty()) {
         handedOver = true;
-        wakeThread();
+        workCame.signal();
       }
     } finally {
       queueLock.unlock();
@@ -248,7 +245,7 @@ final class GroupWriter {
         }
         handedOver = false;
         if (!syncDue) {
-          if (!awaitNanos(IDLE_NANOS) && !syncDue && !handedOver && !closing) {
+          if (!awaitNanos(IDLE_NANOS) && !syncDue && queue.isEmpty() && !writeLock.isLocked()) {
             thread = null;
             return false;
           }
@@ -393,7 +390,7 @@ final class GroupWriter {
       if (!syncDue || due - syncDueNanos < 0) {
         syncDue = true;
         syncDueNanos = due;
-        wakeThread();
+        workCame.signal();
       }
     } finally {
       queueLock.unlock();
@@ -481,9 +478,7 @@ final class GroupWriter {
       if (closing) {
         return;
       }
-      if (!queue.isEmpty()) {
-        wakeThread();
-      }
+
       last = thread;
       closing = true;
       workCame.signalAll();

@@ -93,7 +93,6 @@ final class ClusterSnapshots {
     if (shared == null || !shared.isYoungerThan(millis)) {
       return null;
     }
-
     return shared.value();
   }
 
@@ -201,14 +200,13 @@ final class ClusterSnapshots {
 
   /** The oldest snapshot that this node uses, or may still hand out. */
   synchronized long oldest() {
-
     if (shared != null
         && !shared.isYoungerThan(REFRESH_MILLIS + (hasStaleReaders() ? allowance.value() : 0))) {
       shared = null;
+      replaced = null;
     }
     // A transaction pins a shared snapshot just after it has got it.
     Timed<Published> inUse = replaced != null ? replaced : shared;
-    replaced = null;
     long bound = inUse != null ? inUse.value().timestamp() : node.clock().now();
     return node.home().state().snapshots().oldestPinned(bound);
   }
