@@ -45,6 +45,11 @@ public final class CsvBatches implements RecordBatchSource {
   private int batchesAlone = FIRST_BATCHES_ALONE;
   private int batchesAfterFailure = 1;
 
+  /**
+   * Few files have line ends within quotes, so quotes are counted only after a piece has failed.
+   */
+  private boolean countsQuotes;
+
   /** A batch with the line of each row. */
   private record Rows(Batch batch, long[] lines) {}
 
@@ -112,6 +117,7 @@ public final class CsvBatches implements RecordBatchSource {
     }
     boolean failed = taken == 0 || taken < pieces.length;
     batchesAfterFailure = failed ? Math.min(2 * batchesAfterFailure, MOST_BATCHES_ALONE) : 1;
+    countsQuotes |= failed;
     batchesAlone = failed ? batchesAfterFailure : 0;
   }
 
@@ -120,10 +126,10 @@ public final class CsvBatches implements RecordBatchSource {
    */
   private int[] cuts(char[] chars, int from, int to) {
     IntStream.Builder cuts = IntStream.builder().add(from);
-    char quote = reader.dialect().quote();
+    char quote = countsQuotes ? reader.dialect().quote() : CsvDialect.NONE;
     int at = from;
     while (to - at > PIECE_CHARACTERS) {
-      int quotes = count(chars, at, at + PIECE_CHARACTERS, quote);
+      int quotes = countsQuotes ? count(chars, at, at + PIECE_CHARACTERS, quote) : 0;
       for (at += PIECE_CHARACTERS; at < to && (chars[at] != '\n' || quotes % 2 != 0); at++) {
         quotes += chars[at] == quote ? 1 : 0;
       }

@@ -14,6 +14,10 @@ public final class CsvReader implements RecordReader {
   private final CsvDialect dialect;
   private final String[] nullTexts;
   private final boolean skipsEmptyLines;
+
+  /** False if a number could be the text for NULL, or contain the delimiter. */
+  private final boolean parsesNumbers;
+
   private boolean complete;
   private boolean again;
   private EndMarker endMarker = EndMarker.DATA;
@@ -39,6 +43,14 @@ public final class CsvReader implements RecordReader {
     this.dialect = dialect;
     this.nullTexts = dialect.nullTexts().toArray(String[]::new);
     this.skipsEmptyLines = skipsEmptyLines;
+    this.parsesNumbers =
+        !isInNumbers(dialect.delimiter())
+            && dialect.nullTexts().stream()
+                .allMatch(text -> text.isEmpty() || !isInNumbers(text.charAt(0)));
+  }
+
+  private static boolean isInNumbers(char character) {
+    return "-.0123456789".indexOf(character) >= 0;
   }
 
   /** A reader like this one of another text. */
@@ -143,6 +155,10 @@ public final class CsvReader implements RecordReader {
   private void readRecord() {
     int end = dialect.delimiter();
     while (end == dialect.delimiter()) {
+      if (parsesNumbers && record.readUnquoted(dialect.delimiter(), dialect.quote())) {
+        end = record.read();
+        break;
+      }
       record.beginField();
       if (!quotedAhead()) {
         plain();

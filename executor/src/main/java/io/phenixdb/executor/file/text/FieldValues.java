@@ -12,6 +12,7 @@ public final class FieldValues {
   private final TextColumn column;
   private final TextValues values;
   private final boolean plain;
+  private final boolean takesNumbers;
 
   /** A field of up to so many characters is a value as it stands; -1 where none is. */
   private final int longestText;
@@ -21,6 +22,7 @@ public final class FieldValues {
     this.column = column;
     this.values = new TextValues(column.type(), datetimes);
     this.plain = column.style().isPlain(column.type());
+    this.takesNumbers = plain && !column.found();
     DataType type = column.type();
     boolean limited = type.kind() == TypeKind.VARCHAR && plain && !column.found();
     this.longestText =
@@ -40,6 +42,15 @@ public final class FieldValues {
    * @throws DatabaseException that of a cast, with what may help
    */
   void append(RecordReader reader, int field, ColumnBuilder out) {
+    TextRecord record = reader.record();
+    if (takesNumbers && values.holds(record.digits(field), record.scale(field))) {
+      out.appendLong(record.digits(field));
+    } else {
+      appendText(reader, field, out);
+    }
+  }
+
+  private void appendText(RecordReader reader, int field, ColumnBuilder out) {
     if (isNull(reader, field)) {
       out.appendNull();
       return;

@@ -25,6 +25,7 @@ public final class RecordBatches implements RecordBatchSource {
   private final BitSet bad = new BitSet(Batch.TARGET_ROWS);
   private int rows;
   private long characters;
+  private boolean more = true;
 
   /** Empty records that are rows if another one follows them. */
   private int emptyRecords;
@@ -53,12 +54,12 @@ public final class RecordBatches implements RecordBatchSource {
 
   @Override
   public @Nullable Batch next() {
-    while (true) {
+    while (more) {
       rows = 0;
       characters = 0;
       bad.clear();
       Arrays.setAll(columns, i -> builder(fields[i].column().type()));
-      boolean more = true;
+
       while (more && rows < Batch.TARGET_ROWS && characters < MAX_BATCH_CHARACTERS) {
         more = readRecord();
       }
@@ -75,6 +76,7 @@ public final class RecordBatches implements RecordBatchSource {
         return withoutBad(batch);
       }
     }
+    return null;
   }
 
   /** Room for a batch of vectors would be far more than a short text needs. */

@@ -23,6 +23,9 @@ public final class TextRecord {
 
   private static final int SHOWN_CHARACTERS = 60;
 
+  /** A number of so many characters fits a long. */
+  private static final int MAX_NUMBER_CHARACTERS = 18;
+
   private final Reader reader;
   private final String name;
   private char[] chars = new char[1 << 16];
@@ -32,6 +35,16 @@ public final class TextRecord {
   private int[] ends = new int[16];
   private boolean[] quoted = new boolean[16];
   private int size;
+
+  /** Of a field that {@link #readUnquoted} has found to be a number: its digits as an integer. */
+  private long[] digits = new long[16];
+
+  /** How many of those digits follow the point; negative for other fields. */
+  private int[] scales = new int[16];
+
+  /** The last line feed in the buffer, or -1. It ends every loop that starts before it. */
+  private int lastLineFeed = -1;
+
   private byte[] ascii = new byte[64];
   private final Field view = new Field();
 
@@ -192,10 +205,71 @@ public final class TextRecord {
       starts = Arrays.copyOf(starts, 2 * size);
       ends = Arrays.copyOf(ends, 2 * size);
       quoted = Arrays.copyOf(quoted, 2 * size);
+      digits = Arrays.copyOf(digits, 2 * size);
+      scales = Arrays.copyOf(scales, 2 * size);
     }
+    scales[size] = -1;
     starts[size] = fieldStart;
     ends[size] = fieldEnd;
     quoted[size++] = inQuotes;
+  }
+
+  /**
+   * Reads the next fields as long as they are plain, and parses numbers in the same pass.
+   *
+   * @param delimiter no part of a number
+   * @return true if it stopped at the end of the line, false if at the start of a field
+   */
+  boolean readUnquoted(char delimiter, char quote) {
+    char[] text = chars;
+    while (position <= lastLineFeed && size < starts.length) {
+      int start = position;
+      char next = text[start];
+      if (next == quote || next == ' ') {
+        return false;
+      }
+      int first = next == '-' ? start + 1 : start;
+      int at = first;
+      long number = 0;
+      for (; (char) ((next = text[at]) - '0') <= 9; at++) {
+        number = number * 10 + next - '0';
+      }
+      int scale = at == first ? -1 : 0;
+      if (next == '.' && scale == 0) {
+        int point = ++at;
+        for (; (char) ((next = text[at]) - '0') <= 9; at++) {
+          number = number * 10 + next - '0';
+        }
+        scale = at == point ? -1 : at - point;
+      }
+      for (; next != delimiter && !CsvDialect.isLineEnd(next); next = text[++at]) {
+        scale = -1;
+      }
+      starts[size] = start;
+      ends[size] = at;
+      quoted[size] = false;
+      digits[size] = first == start ? number : -number;
+      scales[size++] = at - first > MAX_NUMBER_CHARACTERS ? -1 : scale;
+      if (next != delimiter) {
+        position = at;
+        return true;
+      }
+      position = at + 1;
+    }
+    return false;
+  }
+
+  /** The digits of a field as an integer, if it has a {@link #scale}. */
+  long digits(int field) {
+    return digits[field];
+  }
+
+  /**
+   * How many digits of a number follow its point; negative if the field is not known to be a
+   * number.
+   */
+  int scale(int field) {
+    return scales[field];
   }
 
   /** The buffer; another one after each call that may read on. */
@@ -267,6 +341,9 @@ public final class TextRecord {
     try {
       int count = reader.read(chars, filled, chars.length - filled);
       filled += Math.max(count, 0);
+      for (int at = filled - 1; at >= filled - count && at > lastLineFeed; at--) {
+        lastLineFeed = chars[at] == '\n' ? at : lastLineFeed;
+      }
       return count > 0;
     } catch (CharacterCodingException e) {
       throw new DatabaseException(SqlState.BAD_COPY_FILE_FORMAT, name + ": " + e.getMessage(), e);
@@ -285,6 +362,7 @@ public final class TextRecord {
     }
     recordStart = 0;
     filled -= shift;
+    lastLineFeed = Math.max(-1, lastLineFeed - shift);
     position -= shift;
     fieldStart -= shift;
     fieldEnd -= shift;

@@ -38,6 +38,11 @@ public final class TextValues {
         };
   }
 
+  /** Whether the digits of a number, as an integer, are its value in the layout of the type. */
+  public boolean holds(long digits, int digitsAfterPoint) {
+    return digitsAfterPoint == scale && plainNumbers && Math.abs(digits) < limit;
+  }
+
   /** The type of the values. */
   public DataType type() {
     return type;

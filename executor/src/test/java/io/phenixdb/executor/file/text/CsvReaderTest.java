@@ -18,6 +18,7 @@ import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -193,5 +197,42 @@ class CsvReaderTest {
     FileOptions options = new FileOptions(Map.of(FileOption.named(parts[0]), List.of(parts[1])));
     DatabaseException failure = assertThrows(DatabaseException.class, () -> CsvDialect.of(options));
     assertEquals(SqlState.INVALID_ARGUMENT, failure.state());
+  }
+
+  @Test
+  void numbersThatAreParsedWhileSplittingEqualTheirTexts() {
+    Random random = new Random(Long.getLong("phenix.test.seed", 1));
+    String[] alphabet = {"0", "7", "999999999", "-", ".", " ", "e", "/", ":", ",", "\n", "\r\n"};
+    String text =
+        Stream.generate(() -> text(random, alphabet))
+            .limit(100_000)
+            .collect(Collectors.joining(",", "", "\n"));
+    int numbers = 0;
+    try (CsvReader reader = new CsvReader(new StringReader(text), CsvDialect.STANDARD, false, "")) {
+      for (String line : text.lines().toList()) {
+        assertTrue(reader.next());
+        TextRecord record = reader.record();
+        assertEquals(
+            List.of(line.split(",", -1)),
+            IntStream.range(0, record.size()).mapToObj(record::text).toList());
+        for (int i = 0; i < record.size(); i++) {
+          if (record.scale(i) >= 0) {
+            numbers++;
+            assertEquals(
+                new BigDecimal(record.text(i)),
+                BigDecimal.valueOf(record.digits(i), record.scale(i)));
+          }
+        }
+      }
+    }
+    assertTrue(numbers > 1_000, numbers + " numbers");
+  }
+
+  @Test
+  void aNumberThatStandsForNullIsNotParsed() {
+    CsvDialect dialect = new CsvDialect(',', '"', '"', List.of("-999"), CsvDialect.NONE, false);
+    try (CsvReader reader = new CsvReader(new StringReader("-999\n"), dialect, false, "")) {
+      assertTrue(reader.next() && reader.isNull(0) && reader.record().scale(0) < 0);
+    }
   }
 }
