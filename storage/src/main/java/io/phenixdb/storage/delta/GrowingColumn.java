@@ -211,12 +211,9 @@ final class GrowingColumn {
       }
     }
     size = at + count;
-    if (source.mayHaveNulls()) {
-      for (int i = 0; i < count; i++) {
-        if (source.isNull(from + i)) {
-          setNull(at + i);
-        }
-      }
+    int end = from + count;
+    for (int row = from; (row = NullBits.next(source.nulls(), row, end)) < end; row++) {
+      setNull(at + row - from);
     }
   }
 

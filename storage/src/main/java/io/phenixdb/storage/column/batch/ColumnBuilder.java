@@ -213,7 +213,7 @@ public final class ColumnBuilder {
           case VECTOR -> new VectorColumn(type, floats, sizedNulls(), size);
           case ARRAY -> new ArrayColumn(type, elements().build(), offsets, sizedNulls(), size);
         };
-    reset(MIN_ROWS);
+    reset(1);
     return column;
   }
 

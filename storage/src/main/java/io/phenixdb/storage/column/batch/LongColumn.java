@@ -162,4 +162,25 @@ public final class LongColumn implements ColumnVector {
     LongKernels.best().compress(values(), size, mask, out);
     return new LongColumn(type, out, null, count);
   }
+
+  /**
+   * The values, in which a NULL repeats a neighbour so that it does not widen their range. Not to
+   * be changed.
+   */
+  public long[] withNullsFilled() {
+    if (!mayHaveNulls()) {
+      return values();
+    }
+    int size = size();
+    long[] filled = Arrays.copyOf(values(), size);
+    int first = 0;
+    while (first < size && isNull(first)) {
+      first++;
+    }
+    Arrays.fill(filled, 0, first, first < size ? filled[first] : 0);
+    for (int row = first; (row = NullBits.next(nulls(), row, size)) < size; row++) {
+      filled[row] = filled[row - 1];
+    }
+    return filled;
+  }
 }

@@ -118,4 +118,15 @@ public final class NullBits {
     }
     return all < 0;
   }
+
+  /** The first NULL row in {@code [from, end)}, or {@code end}. */
+  public static int next(long @Nullable [] nulls, int from, int end) {
+    for (int row = from; nulls != null && row < end; row = (row | 63) + 1) {
+      long rest = nulls[row >>> 6] >>> row;
+      if (rest != 0) {
+        return Math.min(end, row + Long.numberOfTrailingZeros(rest));
+      }
+    }
+    return end;
+  }
 }

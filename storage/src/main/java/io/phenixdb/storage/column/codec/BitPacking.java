@@ -15,15 +15,21 @@ final class BitPacking {
   static long[] pack(long[] values, int count, long base, int bits) {
     long[] words = new long[words(count, bits)];
     long mask = (1L << bits) - 1;
-    for (int i = 0; i < count && bits > 0; i++) {
+    long word = 0;
+    int used = 0;
+    int full = 0;
+    for (int i = 0; i < count; i++) {
       long value = values[i] - base & mask;
-      long at = (long) i * bits;
-      int word = (int) (at >>> 6);
-      int shift = (int) at & 63;
-      words[word] |= value << shift;
-      if (shift + bits > 64) {
-        words[word + 1] = value >>> (64 - shift);
+      word |= value << used;
+      used += bits;
+      if (used >= Long.SIZE) {
+        words[full++] = word;
+        used -= Long.SIZE;
+        word = value >>> (bits - used);
       }
+    }
+    if (used > 0) {
+      words[full] = word;
     }
     return words;
   }

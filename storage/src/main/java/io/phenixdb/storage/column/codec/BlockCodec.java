@@ -60,7 +60,7 @@ public final class BlockCodec {
     int size = column.size();
     ColumnCodec.writeNulls(column.nulls(), size, out);
     switch (column) {
-      case LongColumn longs -> LongBlocks.write(withoutNulls(longs), size, out);
+      case LongColumn longs -> LongBlocks.write(longs.withNullsFilled(), size, out);
       case DoubleColumn doubles -> {
         long[] bits = new long[size];
         for (int i = 0; i < size; i++) {
@@ -84,28 +84,6 @@ public final class BlockCodec {
         encodeRaw(arrays.elements().gather(positions, positions.length), out);
       }
     }
-  }
-
-  /** NULL rows take the value before them, so that they do not widen a frame of reference. */
-  private static long[] withoutNulls(LongColumn column) {
-    if (!column.mayHaveNulls()) {
-      return column.values();
-    }
-    long[] values = Arrays.copyOf(column.values(), column.size());
-    long last = 0;
-    for (int i = 0; i < values.length; i++) {
-      if (!column.isNull(i)) {
-        last = values[i];
-        break;
-      }
-    }
-    for (int i = 0; i < values.length; i++) {
-      if (column.isNull(i)) {
-        values[i] = last;
-      }
-      last = values[i];
-    }
-    return values;
   }
 
   /**

@@ -4,6 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -110,9 +111,10 @@ public final class ByteWriter {
   /** {@code count} longs of eight bytes. */
   public void putLongs(long[] values, int start, int count) {
     int at = grow(Math.multiplyExact(count, 8));
-    for (int i = 0; i < count; i++) {
-      LONG.set(bytes, at + i * 8, values[start + i]);
-    }
+    ByteBuffer.wrap(bytes, at, count * 8)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .asLongBuffer()
+        .put(values, start, count);
   }
 
   /** {@code count} doubles of eight bytes, bit for bit. */

@@ -102,7 +102,8 @@ final class LongBlocks {
   private static int runs(long[] values, int count) {
     int runs = 1;
     for (int i = 1; i < count; i++) {
-      runs += values[i] == values[i - 1] ? 0 : 1;
+      long change = values[i] ^ values[i - 1];
+      runs += (int) ((change | -change) >>> 63);
     }
     return runs;
   }

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.column.codec;
 
+import java.util.Arrays;
+
 /**
  * The size of a frame-of-reference encoding with exceptions for some numbers. Immutable.
  *
@@ -20,10 +22,17 @@ record NumberFrame(long base, int bits, int exceptions, long bytes) {
     for (int i = 1; i < count; i++) {
       min = Math.min(min, values[i]);
     }
+    // Two histograms, because successive increments of one counter wait for each other.
     int[] byBits = new int[65];
-    for (int i = 0; i < count; i++) {
+    int[] ofOdd = new int[65];
+    for (int i = count & 1; i < count; i += 2) {
       byBits[64 - Long.numberOfLeadingZeros(values[i] - min)]++;
+      ofOdd[64 - Long.numberOfLeadingZeros(values[i + 1] - min)]++;
     }
+    if ((count & 1) != 0) {
+      byBits[64 - Long.numberOfLeadingZeros(values[0] - min)]++;
+    }
+    Arrays.setAll(byBits, bits -> byBits[bits] + ofOdd[bits]);
     int widest = 64;
     while (widest > 0 && byBits[widest] == 0) {
       widest--;

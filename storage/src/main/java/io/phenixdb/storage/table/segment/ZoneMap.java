@@ -5,6 +5,7 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -47,8 +48,10 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
   /** The zone map of all rows of a column. */
   public static ZoneMap of(ColumnVector column) {
     int nullCount = 0;
-    for (int row = 0; row < column.size() && column.mayHaveNulls(); row++) {
-      nullCount += column.isNull(row) ? 1 : 0;
+    for (int row = 0;
+        (row = NullBits.next(column.nulls(), row, column.size())) < column.size();
+        row++) {
+      nullCount++;
     }
     if (nullCount == column.size()) {
       return new ZoneMap(nullCount, null, null);
@@ -65,11 +68,10 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
   private static ZoneMap of(LongColumn column, int nullCount) {
     long min = Long.MAX_VALUE;
     long max = Long.MIN_VALUE;
+    long[] values = column.withNullsFilled();
     for (int row = 0; row < column.size(); row++) {
-      if (nullCount == 0 || !column.isNull(row)) {
-        min = Math.min(min, column.get(row));
-        max = Math.max(max, column.get(row));
-      }
+      min = Math.min(min, values[row]);
+      max = Math.max(max, values[row]);
     }
     return new ZoneMap(nullCount, min, max);
   }
