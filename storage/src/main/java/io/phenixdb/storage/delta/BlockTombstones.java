@@ -36,6 +36,9 @@ public final class BlockTombstones {
   private volatile long @Nullable [] each;
   private volatile int count;
 
+  /** No row ends later. Written before {@link #count}. */
+  private long lastEnd;
+
   /** Nothing has ended yet in a block of so many rows. */
   public BlockTombstones(int rows) {
     this.rows = rows;
@@ -92,6 +95,11 @@ public final class BlockTombstones {
     return count;
   }
 
+  /** Whether all rows have ended for a snapshot. */
+  public boolean haveAllEnded(long snapshot) {
+    return count == rows && lastEnd <= snapshot;
+  }
+
   /** When a row ends. */
   public long end(int position) {
     long[] all = each;
@@ -110,8 +118,13 @@ public final class BlockTombstones {
    */
   public int standing(long snapshot, int from, int to, int[] positions) {
     long[] bits = each == null ? ended : null;
+    long[] gone = form instanceof Form current ? current.gone : new long[0];
     int found = 0;
     for (int row = from; row < to; ) {
+      if (gone.length > 0 && gone[row >>> 6] == -1 && snapshot >= LONG_AGO) {
+        row = (row | 63) + 1;
+        continue;
+      }
       long doubtful = bits == null ? -1 : (long) WORDS.getAcquire(bits, row >>> 6);
       for (int limit = Math.min(to, (row | 63) + 1); row < limit; row++) {
         if ((doubtful & 1L << row) == 0 || snapshot < end(row)) {
@@ -131,6 +144,7 @@ public final class BlockTombstones {
     if (end(position) != NO_END) {
       return false;
     }
+    lastEnd = Math.max(lastEnd, end);
     long[] all = each;
     if (all == null) {
       Form current = form;

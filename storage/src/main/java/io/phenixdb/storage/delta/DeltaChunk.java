@@ -384,4 +384,9 @@ public final class DeltaChunk {
     }
     return sum;
   }
+
+  /** The ends of its rows; null while none has ended. */
+  public @Nullable BlockTombstones tombstones() {
+    return ends;
+  }
 }

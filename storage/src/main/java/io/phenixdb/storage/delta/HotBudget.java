@@ -149,11 +149,7 @@ public final class HotBudget {
   }
 
   private long usedByOthers() {
-    long bytes = 0;
-    for (HotBudget other : others()) {
-      bytes += other.usedBytes();
-    }
-    return bytes;
+    return share == null ? 0 : share.usedByOthers();
   }
 
   private boolean isFreezable() {

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
 /** The part of one engine in the memory for new rows that several engines share. Thread-safe. */
@@ -14,7 +14,7 @@ public final class HotShare {
 
   /** The part of the first engine. */
   public HotShare() {
-    this(ConcurrentHashMap.newKeySet());
+    this(new CopyOnWriteArraySet<>());
   }
 
   private HotShare(Set<HotShare> all) {
@@ -34,6 +34,16 @@ public final class HotShare {
   void join(HotBudget own) {
     budget = own;
     all.add(this);
+  }
+
+  /** The bytes that the other engines use. */
+  @SuppressWarnings("ReferenceEquality")
+  long usedByOthers() {
+    long bytes = 0;
+    for (HotShare share : all) {
+      bytes += share == this ? 0 : requireNonNull(share.budget).usedBytes();
+    }
+    return bytes;
   }
 
   /** The budgets of the other engines. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.delta.BlockTombstones;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
@@ -151,7 +152,17 @@ interface ScanUnit {
 
     @Override
     public int visiblePrefix(long snapshot) {
-      return chunk().endedCount() == 0 ? Math.min(count, chunk().begunCount(snapshot)) : -1;
+      if (chunk().tombstones() instanceof BlockTombstones ends && ends.count() > 0) {
+        return ends.haveAllEnded(snapshot) ? 0 : -1;
+      }
+      return Math.min(count, chunk().begunCount(snapshot));
+    }
+
+    @Override
+    public int visibleRows(long snapshot, int from, int to, int[] positions) {
+      return chunk().tombstones() instanceof BlockTombstones ends
+          ? ends.standing(snapshot, from, Math.min(to, chunk().begunCount(snapshot)), positions)
+          : ScanUnit.super.visibleRows(snapshot, from, to, positions);
     }
   }
 }
