@@ -26,7 +26,7 @@ import java.util.Set;
  *
  * <p>Commits in flight (logged, not yet applied) count as committed; they are asked before the
  * committed state ({@link WritesInFlight}). What cannot be looked up there - the rows that refer to
- * a removed key, a referenced key that may be removed, tables read by a serializable transaction,
+ * a removed key, a referenced key that may be removed, rows read by a serializable transaction,
  * changed definitions - makes the sequencer apply them first.
  */
 final class CommitValidator {
@@ -285,7 +285,15 @@ final class CommitValidator {
     if (writes.hasCatalogChanges() || inFlight.changeCatalog()) {
       return true;
     }
-    Set<Long> concerned = new HashSet<>(transaction.reads().keySet());
+    Set<Long> concerned = new HashSet<>();
+    if (transaction.serial() == null) {
+      concerned.addAll(transaction.reads().keySet());
+    } else if (transaction
+        .system()
+        .sequencer()
+        .betweenApplies(() -> inFlight.mayChangeReads(transaction))) {
+      return true;
+    }
     for (LockStrength strength : LockStrength.values()) {
       transaction.locks().unwritten().of(strength).forEach(claim -> concerned.add(claim.tableId()));
     }

@@ -14,6 +14,7 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.index.key.KeyCursor;
 import io.phenixdb.storage.index.key.KeyRange;
+import io.phenixdb.storage.table.IndexColumns;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,23 +50,23 @@ final class RecordingReader implements TableReader {
   public void lookup(int key, Batch keys, long[] rowIds) {
     ColumnVector[] columns = TransactionReader.columns(keys);
     for (int row = 0; row < keys.size(); row++) {
-      reads.addKey(table(), table().key(key).columns(), columns, row);
+      reads.addKey(reader.probe(key).columns, columns, row);
     }
     reader.lookup(key, keys, rowIds);
   }
 
   @Override
   public long lookupLong(int key, long value) {
-    List<Integer> ordinals = table().key(key).columns();
-    DataType type = table().columns().get(ordinals.getFirst()).type();
+    IndexColumns columns = reader.probe(key).columns;
+    DataType type = columns.types().getFirst();
     ColumnVector[] column = {new LongColumn(type, new long[] {value}, null, 1)};
-    reads.addKey(table(), ordinals, column, 0);
+    reads.addKey(columns, column, 0);
     return reader.lookupLong(key, value);
   }
 
   @Override
   public long[] lookupAll(LookupIndex index, Batch keys, int row) {
-    reads.addKey(table(), index.columns(), TransactionReader.columns(keys), row);
+    reads.addKey(reader.probe(index).columns, TransactionReader.columns(keys), row);
     return reader.lookupAll(index, keys, row);
   }
 

@@ -4,7 +4,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -107,13 +107,17 @@ final class SerialOrder {
      * out} without them.
      */
     void startAgain(Runnable take) {
-      List<Member> pivots;
+      List<Member> pivots = new ArrayList<>();
       synchronized (SerialOrder.this) {
         open.add(this);
         snapshot = NONE;
         writer = false;
         overtaken = false;
-        pivots = open.stream().filter(other -> other.out != NONE).toList();
+        for (Member other : open) {
+          if (other.out != NONE) {
+            pivots.add(other);
+          }
+        }
       }
       pivots.forEach(pivot -> pivot.settled.join());
       take.run();
@@ -147,9 +151,12 @@ final class SerialOrder {
       }
     }
 
-    /** Applies all rules, under the sequencer's lock. No commit in flight concerns the reads. */
+    /**
+     * Applies all rules, under the sequencer's lock. No commit in flight changes a row that it has
+     * read.
+     */
     void validate() {
-      long first = firstChange();
+      long first = transaction.system().sequencer().betweenApplies(this::firstChange);
       if (first == NONE) {
         return;
       }
@@ -205,7 +212,7 @@ final class SerialOrder {
               tests += own.standingCount() + own.endedCount();
               if (tests > MAX_ROW_TESTS
                   || other.catalog() != writes.base()
-                  || changes(own, reads)) {
+                  || reads.areChangedBy(own, transaction.system().state().table(own.tableId()))) {
                 throw conflict();
               }
             }
@@ -220,20 +227,6 @@ final class SerialOrder {
           || writes.tables().stream()
               .anyMatch(own ->
                   own.removesKeys() && !writes.catalog().childrenOf(own.tableId()).isEmpty());
-    }
-
-    private boolean changes(TableWriteSet own, TableReads reads) {
-      TableStore store = transaction.system().state().table(own.tableId());
-      for (long[] rowIds : own.endedRows()) {
-        if (store == null
-            || Arrays.stream(rowIds)
-                .mapToObj(store::place)
-                .anyMatch(row -> reads.contains(row.block(), row.offset()))) {
-          return true;
-        }
-      }
-      return Arrays.stream(own.standingRowIds())
-          .anyMatch(rowId -> reads.contains(own.block(rowId), own.offset(rowId)));
     }
 
     /** Notes the commit, under the sequencer's lock. */

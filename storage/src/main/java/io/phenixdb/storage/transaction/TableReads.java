@@ -11,9 +11,11 @@ import io.phenixdb.storage.index.key.KeyCursor;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.ZoneMap;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The read set of a serializable transaction on one table: rows by key, rows in ranges, or
@@ -52,15 +54,14 @@ final class TableReads {
   }
 
   /** The rows with a key, or their absence, were read. */
-  void addKey(TableDefinition table, List<Integer> ordinals, ColumnVector[] key, int row) {
+  void addKey(IndexColumns columns, ColumnVector[] key, int row) {
     if (!everything) {
-      keyReads(table, ordinals).values.add(key, row, encoder, 1);
+      keyReads(columns).values.add(key, row, encoder, 1);
       keyCount++;
     }
   }
 
-  private KeyReads keyReads(TableDefinition table, List<Integer> ordinals) {
-    IndexColumns columns = new IndexColumns(table, ordinals);
+  private KeyReads keyReads(IndexColumns columns) {
     for (KeyReads reads : keys) {
       if (reads.columns.sameAs(columns)) {
         return reads;
@@ -104,9 +105,32 @@ final class TableReads {
 
   /** Bounds its memory, so that it can outlive the transaction. */
   void seal() {
-    if (keyCount + indexes.stream().mapToLong(IndexReads::seal).sum() > MAX_RETAINED) {
+    long retained = keyCount;
+    for (IndexReads reads : indexes) {
+      retained += reads.seal();
+    }
+    if (retained > MAX_RETAINED) {
       addAll();
     }
+  }
+
+  /** Whether writes that are not applied yet end or add a row that is among what was read. */
+  boolean areChangedBy(TableWriteSet writes, @Nullable TableStore store) {
+    for (long[] rowIds : writes.endedRows()) {
+      for (long rowId : rowIds) {
+        if (store == null
+            || (store.place(rowId) instanceof TableStore.Place row
+                && contains(row.block(), row.offset()))) {
+          return true;
+        }
+      }
+    }
+    for (long rowId : writes.standingRowIds()) {
+      if (contains(writes.block(rowId), writes.offset(rowId))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a row is among what was read. */

@@ -28,6 +28,9 @@ final class WritesInFlight {
   /** Tables without a commit in flight whose empty entries are kept for the next one. */
   private static final int KEPT_TABLES = 64;
 
+  /** Testing more rows against a read set takes longer than waiting for their sync. */
+  private static final int MAX_TESTED_ROWS = 512;
+
   private final ArrayDeque<Flight> flights = new ArrayDeque<>();
   private final Map<Long, TableWrites> tables = new HashMap<>();
   private int catalogChanges;
@@ -126,6 +129,29 @@ final class WritesInFlight {
     }
     TableWrites table = tables.get(tableId);
     return table != null && table.commits > 0;
+  }
+
+  /**
+   * Whether a commit in flight may change what a serializable transaction has read. The caller
+   * holds the apply lock, so that the write sets stay as they are.
+   */
+  boolean mayChangeReads(EngineTransaction reader) {
+    reader.reads().values().forEach(TableReads::refresh);
+    forgetApplied();
+    long rows = 0;
+    for (Flight flight : flights) {
+      for (TableWriteSet own : flight.writes().tables()) {
+        if (reader.reads().get(own.tableId()) instanceof TableReads reads) {
+          rows += own.standingCount() + own.endedCount();
+          if (rows > MAX_TESTED_ROWS
+              || flight.writes().catalog() != reader.writeSet().catalog()
+              || reads.areChangedBy(own, reader.system().state().table(own.tableId()))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   /** Whether a commit in flight may remove a unique key from a table. */

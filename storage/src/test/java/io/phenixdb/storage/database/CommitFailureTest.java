@@ -20,6 +20,7 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import io.phenixdb.storage.error.DatabaseException;
@@ -46,6 +47,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -294,9 +299,8 @@ class CommitFailureTest {
         });
   }
 
-  @Test
-  void aCommitBehindOneThatStillWaitsForTheLogDoesNotMakeThatOneVisible() throws Exception {
-    PromisingLog log = new PromisingLog();
+  /** An engine with an empty table, whose next commits wait for the test. */
+  private static TransactionSystem over(PromisingLog log) {
     DatabaseState state = new DatabaseState(log, new NoDerivedIndexes());
     CommitSequencer sequencer =
         new CommitSequencer(
@@ -317,6 +321,46 @@ class CommitFailureTest {
       transaction.commit();
     }
     log.answersAtOnce = false;
+    return system;
+  }
+
+  /** Commits a serializable transaction that finds one key absent and inserts another. */
+  private static Future<?> insertingAfterLookup(
+      TransactionSystem system, long absent, long id, ExecutorService threads) {
+    Transaction transaction = system.begin(IsolationLevel.SERIALIZABLE, false);
+    assertEquals(TableReader.NO_ROW, transaction.read(TABLE).lookupLong(0, absent));
+    transaction.insert(TABLE, Tables.rows(TABLE, Tables.row(id, null)));
+    return threads.submit(() -> {
+      try (transaction) {
+        transaction.commit();
+      }
+    });
+  }
+
+  @Test
+  void serializableCommitsShareASyncUnlessOneChangesWhatAnotherHasRead() throws Exception {
+    PromisingLog log = new PromisingLog();
+    TransactionSystem system = over(log);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      Future<?> first = insertingAfterLookup(system, 3, 1, threads);
+      CompletableFuture<LogPosition> firstPromise = log.promises.take();
+      Future<?> unrelated = insertingAfterLookup(system, 4, 2, threads);
+      CompletableFuture<LogPosition> secondPromise = log.promises.take();
+      log.answersAtOnce = true;
+      Future<?> writeSkew = insertingAfterLookup(system, 1, 3, threads);
+      firstPromise.complete(log.last());
+      secondPromise.complete(log.last());
+      first.get();
+      unrelated.get();
+      Throwable conflict = assertThrows(ExecutionException.class, writeSkew::get).getCause();
+      assertEquals(SqlState.SERIALIZATION_FAILURE, ((DatabaseException) conflict).state());
+    }
+  }
+
+  @Test
+  void aCommitBehindOneThatStillWaitsForTheLogDoesNotMakeThatOneVisible() throws Exception {
+    PromisingLog log = new PromisingLog();
+    TransactionSystem system = over(log);
     BlockingQueue<Object> results = new LinkedBlockingQueue<>();
     Thread first = inserting(system, 1, results);
     CompletableFuture<LogPosition> firstPromise = log.promises.take();
