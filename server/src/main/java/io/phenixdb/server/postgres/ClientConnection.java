@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.SocketException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class ClientConnection implements Runnable {
   private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final PostgresServer server;
+  private final RequestPoller poller = new RequestPoller(System::nanoTime);
   private final long openedNanos = System.nanoTime();
   private volatile ClientLink link;
   private volatile @Nullable ClientSession session;
@@ -168,9 +170,18 @@ final class ClientConnection implements Runnable {
       if (!served.serveNext()) {
         return false;
       }
-    } while (link.input().hasMore()
-        || !stopping && !server.threads().isWaited() && link.input().await(LINGER_MILLIS));
+    } while (link.input().hasMore() || !stopping && !server.threads().isWaited() && linger());
     return true;
+  }
+
+  /** Waits a moment for the next request. */
+  private boolean linger() throws IOException {
+    try {
+      poller.poll(link.wire().getInputStream());
+    } catch (SocketException ended) {
+      // The read below finds the end, so that the client is still told why.
+    }
+    return link.input().await(LINGER_MILLIS);
   }
 
   /** Looks whether the client is there and takes what it is sent; to be called now and then. */
