@@ -65,7 +65,9 @@ public final class Rehearsal {
   private static int inFiles() throws IOException {
     Path folder = Files.createTempDirectory("phenix-rehearsal");
     try {
-      return console(folder, WRITING) | console(folder, READING);
+      return console(folder, WRITING)
+          | console(folder, READING)
+          | console(folder, PaperData.text("rehearsal.sql"));
     } finally {
       try (Stream<Path> files = Files.walk(folder)) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
