@@ -13,6 +13,7 @@ import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowCall;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.array.ArrayFunctions;
+import io.phenixdb.executor.function.array.BoxedArrayCall;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.function.comparison.CompareEvaluator;
 import io.phenixdb.executor.function.comparison.DistinctFromEvaluator;
@@ -130,7 +131,9 @@ final class FunctionCompiler {
       case DatetimeFunction datetime ->
           call(datetime, DatetimeFunctions.of(datetime), arguments, type);
       case SpanFunction span -> call(span, SpanFunctions.of(span), arguments, type);
-      case ArrayFunction array -> call(array, ArrayFunctions.of(array), arguments, type);
+      case ArrayFunction array ->
+          BoxedArrayCall.of(
+              array, arguments, call(array, ArrayFunctions.of(array), arguments, type));
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
       case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);

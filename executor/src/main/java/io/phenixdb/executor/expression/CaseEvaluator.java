@@ -4,6 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A searched CASE. Conditions and results are evaluated only for the rows that reach them.
@@ -52,6 +53,16 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
     }
     merged.add(results.getLast(), input, open, openCount, context);
     return merged.result();
+  }
+
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    int branch = 0;
+    while (branch < conditions.size()
+        && !(conditions.get(branch).value(context) instanceof Long truth && truth != 0)) {
+      branch++;
+    }
+    return results.get(branch).value(context);
   }
 
   /** Ascending positions without some of them, which end with a larger number. */

@@ -401,14 +401,18 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public @Nullable Object parameter(int index) {
-    if (index >= parameters.length) {
+    return index >= 0 && index < parameters.length ? parameters[index] : specialParameter(index);
+  }
+
+  private @Nullable Object specialParameter(int index) {
+    if (index >= 0) {
       throw new DatabaseException(
           SqlState.UNDEFINED_PARAMETER,
           "parameter " + (index + 1) + " has no value; " + parameters.length + " were given");
     }
     return index == Expression.Parameter.ROW_GOAL
         ? (Object) rowGoal.rows()
-        : parameters[index < 0 ? parameters.length + index : index];
+        : parameters[parameters.length + index];
   }
 
   @Override

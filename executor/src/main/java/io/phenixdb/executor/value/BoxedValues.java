@@ -78,6 +78,9 @@ public final class BoxedValues {
 
   /** A column that repeats a value. */
   public static ColumnVector repeat(DataType type, @Nullable Object value, int size) {
+    if (size == 1 && value instanceof byte[] bytes) {
+      return new BytesColumn(type, bytes, new int[] {0, bytes.length}, null, 1);
+    }
     ColumnBuilder builder = new ColumnBuilder(type);
     for (int i = 0; i < size; i++) {
       append(builder, value);

@@ -75,8 +75,13 @@ final class Interpreter {
 
   /** Runs statements; gives the jump that has left them, or null. */
   private Step.@Nullable Jump steps(List<Step> steps, Scope scope) {
-    for (Step step : steps) {
-      if (step(step, scope) instanceof Step.Jump jump) {
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      // The steps of tight loops avoid the type switch, which the JIT compiler does not inline.
+      if (step instanceof Step.Assign assign) {
+        assignments.assign(assign, scope);
+      } else if ((step instanceof Step.If choice ? branch(choice, scope) : step(step, scope))
+          instanceof Step.Jump jump) {
         return jump;
       }
     }
@@ -85,13 +90,12 @@ final class Interpreter {
 
   private Step.@Nullable Jump step(Step step, Scope scope) {
     switch (step) {
+      case Step.Assign assign -> assignments.assign(assign, scope);
       case Block block -> {
         return block(block, scope);
       }
       case Step.If choice -> {
-        return steps(
-            statements.holds(choice.condition(), scope) ? choice.then() : choice.otherwise(),
-            scope);
+        return branch(choice, scope);
       }
       case Step.While loop -> {
         return loop(
@@ -128,7 +132,7 @@ final class Interpreter {
       }
       case Step.ReturnNext next -> returnNext(next, scope);
       case Step.ReturnQuery query -> returnQuery(query, scope);
-      case Step.Assign assign -> assignments.assign(assign, scope);
+
       case Step.Raise raise -> Raising.raise(raise, sql -> text(sql, scope), handled, host);
       case Step.Run run -> sql(run, scope);
       case Step.Call call -> call(call, scope);
@@ -140,6 +144,11 @@ final class Interpreter {
       case Step.EndTransaction end -> endTransaction(end.commit());
     }
     return null;
+  }
+
+  private Step.@Nullable Jump branch(Step.If choice, Scope scope) {
+    return steps(
+        statements.holds(choice.condition(), scope) ? choice.then() : choice.otherwise(), scope);
   }
 
   private Step.@Nullable Jump block(Block block, Scope outer) {
@@ -239,12 +248,16 @@ final class Interpreter {
     }
     Scope scope = outer.inner(loop.label());
     Variable.Scalar counter = scope.declare(loop.variable(), new Value(DataType.INTEGER, null));
+    long increment = loop.reverse() ? -by : by;
+    long[] current = {from - increment};
     return each(
         loop.label(),
         loop.body(),
         scope,
-        Stream.iterate(
-            from, i -> loop.reverse() ? i >= to : i <= to, i -> loop.reverse() ? i - by : i + by),
+        () -> {
+          long next = current[0] += increment;
+          return (loop.reverse() ? next >= to : next <= to) ? next : null;
+        },
         counter::set);
   }
 

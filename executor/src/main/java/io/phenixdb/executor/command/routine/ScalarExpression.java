@@ -52,7 +52,7 @@ record ScalarExpression(
 
   Value evaluate() {
     for (int i = 0; i < variables.size(); i++) {
-      context.setParameter(i, variables.get(i).get().boxed());
+      context.setParameter(i, variables.get(i).boxed());
     }
     return new Value(type, evaluator.value(context));
   }

@@ -60,6 +60,11 @@ sealed interface Variable {
       return new Value(type.type(), value);
     }
 
+    /** Its value in the layout of its type. */
+    @Nullable Object boxed() {
+      return value;
+    }
+
     @Override
     public void constrain(Consumer<Value> domain) {
       constraints = domain;
@@ -87,7 +92,9 @@ sealed interface Variable {
         throw new DatabaseException(
             SqlState.NULL_VALUE_NOT_ALLOWED, "variable \"" + name + "\" is declared NOT NULL");
       }
-      constraints.accept(new Value(type.type(), other));
+      if (constraints != UNCONSTRAINED) {
+        constraints.accept(new Value(type.type(), other));
+      }
       value = other;
     }
   }

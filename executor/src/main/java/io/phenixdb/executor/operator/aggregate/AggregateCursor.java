@@ -44,7 +44,7 @@ final class AggregateCursor implements BatchCursor {
 
   /** Takes groups that were made elsewhere, one set for each of the operator's. */
   void take(GroupingSets sets) {
-    finish(sets.all(), operator.groupingSets(), 0);
+    finish(sets, operator.groupingSets(), 0);
   }
 
   /** Takes the finished rows of all groups. */
@@ -85,13 +85,13 @@ final class AggregateCursor implements BatchCursor {
       }
       buffer.resize(sets.sizeBytes());
     }
-    finish(sets.all(), groupingSets, level);
+    finish(sets, groupingSets, level);
   }
 
-  private void finish(List<GroupingSet> sets, List<List<Integer>> groupingSets, int level) {
-    long kept = Math.min(buffer.sizeBytes(), sets.stream().mapToLong(GroupingSet::sizeBytes).sum());
-    for (int i = 0; i < sets.size(); i++) {
-      GroupingSet set = sets.get(i);
+  private void finish(GroupingSets sets, List<List<Integer>> groupingSets, int level) {
+    long kept = Math.min(buffer.sizeBytes(), sets.sizeBytes());
+    for (int i = 0; i < groupingSets.size(); i++) {
+      GroupingSet set = sets.all().get(i);
       Batch result = set.finish(operator, context);
       kept += Columns.sizeBytes(result);
       buffer.resize(kept);

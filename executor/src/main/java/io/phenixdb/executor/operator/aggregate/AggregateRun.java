@@ -5,7 +5,6 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
-import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +52,11 @@ public final class AggregateRun {
 
   /** What a row of a DISTINCT call needs: its arguments, then what it is ordered by. */
   private static int[] keptColumns(AggregateCall call) {
-    return IntStream.concat(
-            call.arguments().stream().mapToInt(Integer::intValue),
-            call.ordering().stream().mapToInt(SortKey::column))
-        .toArray();
+    int count = call.arguments().size();
+    int[] kept = new int[count + call.ordering().size()];
+    Arrays.setAll(
+        kept, i -> i < count ? call.arguments().get(i) : call.ordering().get(i - count).column());
+    return kept;
   }
 
   private static DistinctRows distinct(

@@ -42,7 +42,7 @@ final class GroupingSet {
   private final List<@Nullable AggregateRun> runs = new ArrayList<>();
 
   /** How many of the calls count their rows. */
-  private final long counting;
+  private int counting;
 
   private final RowsByGroup byGroup = new RowsByGroup();
   private long keyBytes;
@@ -66,12 +66,13 @@ final class GroupingSet {
     this.groupBy = groupBy;
     this.kept = kept;
     this.inputTypes = inputTypes;
-    List<DataType> types = kept.stream().map(k -> inputTypes.get(groupBy.get(k))).toList();
+    List<DataType> types = new ArrayList<>(kept.size());
+    kept.forEach(position -> types.add(inputTypes.get(groupBy.get(position))));
     this.index = KeyIndex.ofGroups(types);
     types.forEach(type -> keys.add(new GroupColumn(type)));
     this.calls = calls;
-    this.counting = calls.stream().map(AggregateCall::function).filter(COUNTING::contains).count();
     for (AggregateCall call : calls) {
+      counting += COUNTING.contains(call.function()) ? 1 : 0;
       boolean constant = call.function() == AggregateFunction.GROUPING;
       runs.add(constant ? null : new AggregateRun(call, inputTypes, !kept.isEmpty()));
     }

@@ -22,11 +22,10 @@ final class GroupingSets {
 
   /** Sets without groups; {@code kept} has positions within the operator's grouping columns. */
   GroupingSets(AggregateOperator operator, List<List<Integer>> kept) {
-    this.sets =
-        kept.stream()
-            .map(each ->
-                new GroupingSet(operator.groupBy(), each, operator.calls(), operator.inputTypes()))
-            .toList();
+    this.sets = new ArrayList<>(kept.size());
+    for (List<Integer> each : kept) {
+      sets.add(new GroupingSet(operator.groupBy(), each, operator.calls(), operator.inputTypes()));
+    }
     for (int i = 0; i < kept.size() && kept.size() > 1 && finest == null; i++) {
       if (kept.get(i).size() == operator.groupBy().size() && sets.get(i).isDecomposable()) {
         finest = sets.get(i);
@@ -52,7 +51,11 @@ final class GroupingSets {
 
   /** Bytes that all sets hold. */
   long sizeBytes() {
-    return all().stream().mapToLong(GroupingSet::sizeBytes).sum();
+    long bytes = 0;
+    for (GroupingSet set : all()) {
+      bytes += set.sizeBytes();
+    }
+    return bytes;
   }
 
   /** Whether {@link #merge} can be called. */
