@@ -1,11 +1,13 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.type.DataType;
@@ -20,6 +22,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,9 @@ final class IndexOrderLowering {
   private PhysicalPlan.@Nullable IndexScan scan;
   private double wantedRows = PlanCost.UNKNOWN_LIMIT;
 
+  /** A limit has the incremental top-N for an order on the right side. FOR UPDATE has only this. */
+  private boolean turnsJoins;
+
   private IndexOrderLowering(RelLowering lowering) {
     this.lowering = lowering;
   }
@@ -49,6 +55,7 @@ final class IndexOrderLowering {
   /** The plan of a sort whose input an index can order, or null. */
   static @Nullable PhysicalPlan sort(RelLowering lowering, Sort sort, WantedOrder wanted) {
     IndexOrderLowering ordering = new IndexOrderLowering(lowering);
+    ordering.turnsJoins = wanted.stopsEarly() && wanted.limit() == null;
     PhysicalPlan input = ordering.lower(sort.getInput(), wanted);
     if (input == null) {
       return null;
@@ -73,11 +80,16 @@ final class IndexOrderLowering {
    * call has no index.
    */
   static @Nullable PhysicalPlan extremes(RelLowering lowering, Aggregate aggregate) {
+    List<RelNode> tables =
+        aggregate.getInput() instanceof Union union && Plans.hasOneRowType(union)
+            ? union.getInputs()
+            : aggregate.getInputs();
     if (!aggregate.getGroupSet().isEmpty()
         || aggregate.getAggCallList().isEmpty()
-        || !readsOneTable(aggregate.getInput())) {
+        || !tables.stream().allMatch(IndexOrderLowering::readsOneTable)) {
       return null;
     }
+    List<PlanColumn> columns = lowering.columns(aggregate.getInput().getRowType());
     Expression one = new Expression.Constant(1L, DataType.BIGINT);
     PlanNotes notes = new PlanNotes(1, 1, List.of());
     List<PhysicalPlan> rows = new ArrayList<>();
@@ -87,17 +99,17 @@ final class IndexOrderLowering {
         return null;
       }
       SortKey key = new SortKey(call.getArgList().getFirst(), kind == SqlKind.MAX, false);
-      PhysicalPlan ordered =
-          new IndexOrderLowering(lowering)
-              .lower(aggregate.getInput(), new WantedOrder(List.of(key), one, null, true));
-      if (ordered == null) {
-        return null;
+      for (RelNode table : tables) {
+        PhysicalPlan ordered =
+            new IndexOrderLowering(lowering)
+                .lower(table, new WantedOrder(List.of(key), one, null, true));
+        if (ordered == null) {
+          return null;
+        }
+        rows.add(new PhysicalPlan.Limit(ordered, one, null, ordered.columns(), notes));
       }
-      rows.add(new PhysicalPlan.Limit(ordered, one, null, ordered.columns(), notes));
     }
-    return rows.size() == 1
-        ? rows.getFirst()
-        : new PhysicalPlan.UnionAll(rows, rows.getFirst().columns(), notes);
+    return rows.size() == 1 ? rows.getFirst() : new PhysicalPlan.UnionAll(rows, columns, notes);
   }
 
   private static boolean readsOneTable(RelNode rel) {
@@ -125,6 +137,11 @@ final class IndexOrderLowering {
       case Filter filter -> withInput(filter, wanted.withoutLimit());
       case Join join when !(join instanceof AsofJoin) && isOfLeft(join, wanted) ->
           withInput(join, join.getJoinType() == JoinRelType.LEFT ? wanted : wanted.withoutLimit());
+      case Join join
+          when turnsJoins
+              && join.getJoinType() == JoinRelType.INNER
+              && wanted.keys().getFirst().column() < join.getRowType().getFieldCount() ->
+          ordered(TurnedJoin.equivalent(join), wanted);
       default -> null;
     };
   }

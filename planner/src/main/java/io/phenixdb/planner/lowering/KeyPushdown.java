@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 record KeyPushdown(RelLowering lowering, LoweredRel keys) {
   /** A smaller table is scanned in about the time that passing keys to it takes. */
-  private static final double MIN_TABLE_ROWS = 1_000;
+  static final double MIN_TABLE_ROWS = 1_000;
 
   /**
    * An equality with a wanted value.

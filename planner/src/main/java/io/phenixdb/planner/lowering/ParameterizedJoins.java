@@ -48,12 +48,14 @@ final class ParameterizedJoins {
   private static final double FEW_RUNS = 200;
 
   private final RelLowering lowering;
+  private final LateralLowering laterals;
   private final Set<RelNode> keySources = Collections.newSetFromMap(new IdentityHashMap<>());
   private int rejections;
   private int names;
   private boolean inFallback;
 
-  ParameterizedJoins(RelLowering lowering) {
+  ParameterizedJoins(RelLowering lowering, LateralLowering laterals) {
+    this.laterals = laterals;
     this.lowering = lowering;
   }
 
@@ -69,6 +71,9 @@ final class ParameterizedJoins {
     }
     int first = leastRows(join.getRight()) < leastRows(join.getLeft()) ? 1 : 0;
     for (int outer : new int[] {first, 1 - first}) {
+      if (canRestrict(join, outer) && rowByRow(join, outer) instanceof PhysicalPlan plan) {
+        return plan;
+      }
       if (AccessPath.of(join.getInput(1 - outer)) != null
           && ordinary.byLookups() instanceof PhysicalPlan lookups) {
         return lookups;
@@ -83,7 +88,7 @@ final class ParameterizedJoins {
   }
 
   /** Runs a lateral join row by row for few rows, and decorrelated for many. */
-  PhysicalPlan lower(PerRowJoin join, LateralLowering laterals) {
+  PhysicalPlan lower(PerRowJoin join) {
     RelNode left = join.getInput();
     String name = "$outer" + ++names;
     List<PlanColumn> columns = lowering.columns(left.getRowType());
@@ -129,6 +134,42 @@ final class ParameterizedJoins {
       case RIGHT -> outer == 1;
       default -> false;
     };
+  }
+
+  /** Null unless a {@link RowByRowJoin} is cheaper than lookups and hashing. */
+  private @Nullable PhysicalPlan rowByRow(Join join, int side) {
+    if (!new RowByRowJoin(lowering, join, side).isPossible()) {
+      return null;
+    }
+    RelNode outer = join.getInput(side);
+    double rows = Plans.rows(outer);
+    String name = "$outer" + (names + 1);
+    List<PlanColumn> columns = lowering.columns(outer.getRowType());
+    Join whole =
+        (Join) Plans.withInput(join, side, LoweredRel.workingTable(outer, name, columns, rows));
+    PhysicalPlan fallback = new JoinLowering(lowering, whole).lower();
+    PlanCost costs = new PlanCost(lowering.context().statistics());
+    double budget = costs.of(fallback) / MIN_GAIN;
+    if (budget < rows * RowByRowJoin.RUN_COST
+        || !(new RowByRowJoin(lowering, whole, side).lower(laterals)
+            instanceof PhysicalPlan.Apply body)) {
+      return null;
+    }
+    // Without equal keys, the fallback too compares each row that the index finds.
+    double maxRows =
+        budget / (RowByRowJoin.RUN_COST + (isQuadratic(fallback) ? 0 : costs.of(body.right())));
+    if (maxRows < rows) {
+      return null;
+    }
+    names++;
+    double estimate = Plans.rows(join);
+    return new AdaptivePlan.ParameterizedJoin(
+        name,
+        RelLowering.converted(lowering.lower(outer), columns),
+        side == 0 ? body : TurnedJoin.withLeftFirst(lowering, join, body, columns.size()),
+        fallback,
+        (long) maxRows,
+        new PlanNotes(estimate, estimate, List.of()));
   }
 
   private @Nullable PhysicalPlan parameterized(Join join, int side) {

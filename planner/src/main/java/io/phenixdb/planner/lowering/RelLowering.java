@@ -60,7 +60,7 @@ public final class RelLowering implements PlanLowering {
   private final ProjectionLowering projections;
   private final LateralLowering laterals;
   private final BiFunction<RelNode, RelLowering, PhysicalPlan> planning;
-  private final ParameterizedJoins joins = new ParameterizedJoins(this);
+  private final ParameterizedJoins joins;
   private final Function<TableDefinition, Map<Integer, Expression>> generated;
 
   /**
@@ -86,6 +86,7 @@ public final class RelLowering implements PlanLowering {
     this.accuracyPercent = accuracyPercent;
     this.expressions = new RexLowering(rexBuilder, subqueries);
     this.laterals = new LateralLowering(this);
+    this.joins = new ParameterizedJoins(this, laterals);
     this.projections = new ProjectionLowering(this);
   }
 
@@ -166,7 +167,7 @@ public final class RelLowering implements PlanLowering {
 
       case TableScan scan -> tableScan(scan);
       case Uncollect uncollect -> laterals.function(uncollect);
-      case PerRowJoin join -> joins.lower(join, laterals);
+      case PerRowJoin join -> joins.lower(join);
       case Correlate correlate -> laterals.join(correlate);
 
       default -> throw new IllegalStateException("cannot lower " + rel);
@@ -241,10 +242,11 @@ public final class RelLowering implements PlanLowering {
     return new PhysicalPlan.Sort(input, keys, limit, offset, input.columns(), notes);
   }
 
-  /** Whether a sort orders row ids for FOR UPDATE, which applies its limit as it locks them. */
-  private static boolean isLocking(Sort sort) {
-    AccessPath path = AccessPath.of(sort.getInput());
-    return path != null && path.columns().contains(ScanRequest.ROW_ID);
+  /** Whether rows come with their ids for FOR UPDATE, which applies its limit as it locks them. */
+  private static boolean isLocking(RelNode rel) {
+    return AccessPath.of(rel) instanceof AccessPath path
+        ? path.columns().contains(ScanRequest.ROW_ID)
+        : rel.getInputs().stream().anyMatch(RelLowering::isLocking);
   }
 
   /** A sort key with an explicit position of NULL. */

@@ -6,6 +6,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
@@ -53,14 +54,27 @@ final class TurnedJoin {
     if (turned == null || lookups == null) {
       return null;
     }
+    return withLeftFirst(lowering, join, lookups, turned.getLeft().getRowType().getFieldCount());
+  }
+
+  /** Restores the column order of a join whose plan has so many columns before its left side's. */
+  static PhysicalPlan withLeftFirst(
+      RelLowering lowering, Join join, PhysicalPlan turned, int inputWidth) {
     List<PlanColumn> columns = lowering.columns(join.getRowType());
-    int inputWidth = turned.getLeft().getRowType().getFieldCount();
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     List<Integer> positions = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       positions.add(i < leftWidth ? inputWidth + i : i - leftWidth);
     }
-    return ProjectionLowering.picked(lookups, positions, columns);
+    return ProjectionLowering.picked(turned, positions, columns);
+  }
+
+  /** An inner join with its sides exchanged, and its columns as they were. */
+  static RelNode equivalent(Join join) {
+    Join turned = turned(join);
+    List<RexNode> columns = Plans.columns(turned);
+    Collections.rotate(columns, join.getLeft().getRowType().getFieldCount());
+    return Plans.projectAs(turned, columns, join);
   }
 
   private static Join turned(Join join) {

@@ -11,8 +11,10 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.function.Executable;
@@ -28,6 +30,9 @@ class IntervalIndexTest {
   private final Random random = new Random(Long.getLong("phenix.test.seed", 1));
 
   @TempDir private Path folder;
+
+  /** The room and start of each period. Equal ones violate the unique part of a period key. */
+  private final Set<List<Integer>> starts = new HashSet<>();
 
   @ParameterizedTest
   @CsvSource(
@@ -110,6 +115,11 @@ class IntervalIndexTest {
       connection.setAutoCommit(true);
       String plan = Sql.analyzed(connection, "SELECT id FROM t WHERE " + selective.apply(1_200));
       assertTrue(plan.contains("index near") && Sql.rowsRead(plan) < ROWS / 10, plan);
+      String join =
+          "SELECT b.id FROM (SELECT v FROM plain WHERE id = 1202 LIMIT 1) a JOIN %s b ON b.v && a.v ORDER BY 1";
+      assertEquals(
+          Sql.rows(connection, join.formatted("plain")), Sql.rows(connection, join.formatted("t")));
+      assertTrue(Sql.analyzed(connection, join.formatted("t")).contains("index near"));
       String report = Sql.rows(connection, "CHECK DATABASE").toString();
       assertFalse(report.contains("other rows or keys"), report);
     }
@@ -127,28 +137,58 @@ class IntervalIndexTest {
           CREATE TABLE booking (room INT, during INT4RANGE, active BOOLEAN, EXCLUDE USING gist (during WITH &&, room WITH =) WHERE (active));
           INSERT INTO booking SELECT n % 3, int4range(n, n + 2), n % 3 = 2 FROM generate_series(0, 999) AS g(n)\
           """);
-      connection.setTransactionIsolation(isolation);
-      connection.setAutoCommit(false);
-      List<BitSet> taken = List.of(new BitSet(), new BitSet());
-      for (int i = 0; i < 100; i++) {
-        Sql.rows(
-            connection, "SELECT count(*) FROM booking"); // The other's row is after this snapshot.
-        book(other, taken);
-        book(connection, taken);
-        connection.rollback();
-      }
+      bookAtRandom(connection, other, isolation, false);
     }
   }
 
-  private void book(Connection connection, List<BitSet> taken) {
+  @ParameterizedTest
+  @ValueSource(
+      ints = {Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_REPEATABLE_READ})
+  void aPeriodKeyIsCheckedAndSearchedByItsIntervals(int isolation) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder);
+        Connection other = DriverManager.getConnection("jdbc:phenix:" + folder)) {
+      Sql.execute(
+          connection,
+          """
+          CREATE TABLE booking (room INT, arrives DATE, leaves DATE, PERIOD FOR stay (arrives, leaves), PRIMARY KEY (room, stay WITHOUT OVERLAPS));
+          INSERT INTO booking SELECT 2, DATE '1960-01-01' + n, DATE '1960-01-02' + n FROM generate_series(0, 19999) AS g(n);
+          CHECKPOINT\
+          """);
+      String query =
+          "SELECT count(*) FROM booking WHERE room = 2 AND arrives <= DATE '1990-01-03' AND leaves > DATE '1990-01-01'";
+      assertEquals(List.of("3"), Sql.rows(connection, query));
+      String plan = Sql.analyzed(connection, query);
+      assertTrue(Sql.rowsRead(plan) < 20, plan);
+      bookAtRandom(connection, other, isolation, true);
+    }
+  }
+
+  private void bookAtRandom(Connection connection, Connection other, int isolation, boolean period)
+      throws SQLException {
+    connection.setTransactionIsolation(isolation);
+    connection.setAutoCommit(false);
+    List<BitSet> taken = List.of(new BitSet(), new BitSet());
+    for (int i = 0; i < 100; i++) {
+      Sql.rows(
+          connection, "SELECT count(*) FROM booking"); // The other's row is after this snapshot.
+      book(other, taken, period);
+      book(connection, taken, period);
+      connection.rollback();
+    }
+  }
+
+  private void book(Connection connection, List<BitSet> taken, boolean period) {
     int room = random.nextInt(2);
     int from = random.nextInt(600);
-    int to = from + random.nextInt(1 << random.nextInt(8));
+    String row =
+        period
+            ? "%d, DATE '1969-01-01' + %d, DATE '1969-01-01' + %d"
+            : "%d, int4range(%d, %d), TRUE";
+    int to = from + (period ? 1 : 0) + random.nextInt(1 << random.nextInt(8));
     Executable insert =
         () -> {
           Sql.execute(
-              connection,
-              "INSERT INTO booking VALUES (%d, int4range(%d, %d), TRUE)".formatted(room, from, to));
+              connection, "INSERT INTO booking VALUES (" + row.formatted(room, from, to) + ")");
           if (!connection.getAutoCommit()) {
             connection.commit();
           }
@@ -156,8 +196,13 @@ class IntervalIndexTest {
     if (taken.get(room).get(from, to).isEmpty()) {
       assertDoesNotThrow(insert);
       taken.get(room).set(from, to);
+      if (period) {
+        starts.add(List.of(room, from));
+      }
     } else {
-      assertEquals("23P01", assertThrows(SQLException.class, insert).getSQLState());
+      assertEquals(
+          starts.contains(List.of(room, from)) ? "23505" : "23P01",
+          assertThrows(SQLException.class, insert).getSQLState());
     }
   }
 }

@@ -35,6 +35,7 @@ class RowGoalTest {
         INSERT INTO chunk SELECT n, n / 4, n % 5, jsonb_build_object('user', n % 300, 'n', n), 'w' || n % 200 || repeat(' pad', n / 200),
           CAST(ARRAY[n / 401.0, n * 7 % 41, n * 13 % 37] AS VECTOR(3)) FROM generate_series(0, 15999) AS g(n);
         CREATE INDEX ON doc (tenant);
+        CREATE INDEX ON doc (upper(name));
         CREATE INDEX ON chunk (doc);
         CREATE INDEX ON chunk (kind DESC, id);
         CREATE FULLTEXT INDEX ON chunk (body);
@@ -69,6 +70,18 @@ class RowGoalTest {
         "SELECT c.id FROM doc d LEFT JOIN (doc e JOIN chunk c ON c.doc = e.id) ON e.tenant = d.tenant WHERE d.id = 7 ORDER BY 1",
         "SELECT (SELECT id FROM chunk WHERE kind = d.id % 5 ORDER BY id DESC LIMIT 1), (SELECT min(id) FROM chunk WHERE id > d.id) FROM doc d WHERE tenant = 3 ORDER BY id",
         "SELECT id FROM chunk ORDER BY kind DESC, id LIMIT 10",
+        "SELECT c.id FROM doc d JOIN chunk c ON c.id BETWEEN d.id AND d.id + 3 WHERE d.id = 7 ORDER BY 1",
+        "SELECT d.id, c.id FROM chunk c RIGHT JOIN doc d ON c.id > d.id * 9 AND c.id < d.id * 9 + 3 WHERE d.tenant = 3 ORDER BY 1, 2",
+        "SELECT c.id FROM doc d JOIN chunk c ON c.doc = d.id OR c.id = d.tenant WHERE d.id = 7 ORDER BY 1",
+        "SELECT e.id FROM doc d JOIN doc e ON upper(e.name) = 'D' || d.tenant WHERE d.id = 507",
+        "SELECT id FROM doc d WHERE id IN (7, 3999) AND NOT EXISTS (SELECT 1 FROM chunk c WHERE c.doc > d.id AND c.doc < d.id + 2)",
+        "SELECT count(*) FROM (" + JOINED + " LIMIT 10) j",
+        "SELECT sum(n) FROM (SELECT doc, count(*) AS n FROM chunk GROUP BY doc LIMIT 10) g",
+        "SELECT EXISTS (" + JOINED + " WHERE d.name <> c.body)",
+        "SELECT id, lag(kind) OVER w, sum(kind) OVER w FROM chunk WINDOW w AS (ORDER BY id) ORDER BY id LIMIT 10",
+        "SELECT id FROM (SELECT id, row_number() OVER (ORDER BY id DESC) AS n FROM chunk) w WHERE n BETWEEN 11 AND 20 ORDER BY n",
+        "SELECT min(k), max(k) FROM (SELECT doc AS k FROM chunk UNION ALL SELECT tenant FROM doc) u",
+        JOINED + " ORDER BY d.id DESC LIMIT 4 FOR UPDATE OF d SKIP LOCKED",
         JOINED + NEAREST,
         JOINED + " WHERE d.tenant = 499" + NEAREST,
         JOINED + " WHERE e <-> '[3,4,5]' < 1.5" + NEAREST,
@@ -90,9 +103,28 @@ class RowGoalTest {
     assertReadsFew(sql);
   }
 
-  @Test
-  void anOptionalFilterUsesItsIndexWhenItHasAValue() throws SQLException {
-    String sql = "SELECT count(*) FROM chunk WHERE CAST(? AS INT) IS NULL OR doc = ?";
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id, lead(kind) OVER (ORDER BY id) FROM chunk ORDER BY id LIMIT 3",
+        "SELECT id, lag(kind, -9) OVER (ORDER BY id) FROM chunk ORDER BY id LIMIT 3",
+        "SELECT id, count(*) OVER (ORDER BY id ROWS BETWEEN CURRENT ROW AND UNBOUNDED FOLLOWING) FROM chunk ORDER BY id LIMIT 3",
+        "SELECT total FROM (SELECT count(*) OVER () AS total, row_number() OVER (ORDER BY id) AS n FROM chunk) w WHERE n <= 2"
+      })
+  void aWindowThatLooksAheadReadsAllRows(String sql) throws SQLException {
+    assertEquals(16_000, Sql.rowsRead(checked(sql)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CAST(? AS INT) IS NULL OR doc = ?",
+        "doc = COALESCE(?, doc) AND COALESCE(?, doc) = doc",
+        "CASE WHEN CAST(? AS INT) IS NULL THEN TRUE ELSE doc = ? END",
+        "doc = CASE WHEN ? > 0 THEN ? ELSE doc END"
+      })
+  void anOptionalFilterUsesItsIndexWhenItHasAValue(String filter) throws SQLException {
+    String sql = "SELECT count(*) FROM chunk WHERE " + filter;
     assertReadsFew(sql, 7, 7);
     assertEquals(List.of("16000"), Sql.rows(connection, sql, null, null));
   }
@@ -134,6 +166,7 @@ class RowGoalTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "SELECT count(*) FROM doc d JOIN chunk c ON c.id BETWEEN d.id AND d.id + 1 WHERE d.id * 0 = 0 AND tenant * 0 = 0 AND left(name, 1) = 'd'",
         "SELECT doc FROM chunk GROUP BY doc HAVING min(id) > 15900 ORDER BY doc LIMIT 5",
         "SELECT sum(n) FROM doc d JOIN (SELECT doc AS k, id AS n FROM chunk UNION ALL SELECT tenant, id FROM doc) u ON k = d.id WHERE d.id * 0 = 0 AND tenant * 0 = 0 AND left(name, 1) = 'd'",
         "SELECT sum((SELECT id FROM chunk WHERE kind = d.kind ORDER BY id DESC LIMIT 1)) FROM chunk d"

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The period of a table that its users fill: from when to when each row holds outside of the
@@ -37,5 +38,15 @@ public record ValidTime(String name, int startColumnId, int endColumnId, List<Ke
     return column.id() == startColumnId
         || column.id() == endColumnId
         || keys.stream().anyMatch(key -> key.columnIds().contains(column.id()));
+  }
+
+  /** The interval index of a key: its columns, then the start and the end. */
+  public IndexPrefix intervalIndex(TableDefinition table, Key key) {
+    return new IndexPrefix(
+        Stream.concat(key.columnIds().stream(), Stream.of(startColumnId, endColumnId))
+            .map(table::ordinalOf)
+            .toList(),
+        "periods of key " + key.name(),
+        true);
   }
 }

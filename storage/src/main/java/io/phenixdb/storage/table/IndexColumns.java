@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.index.key.IntervalKey;
@@ -40,7 +41,9 @@ public final class IndexColumns {
     this(
         table,
         index.columns(),
-        index instanceof IndexPrefix prefix && prefix.interval() ? prefix.lastKey(table) : -1);
+        index instanceof IndexPrefix prefix && prefix.interval()
+            ? prefix.intervalPosition(table)
+            : -1);
   }
 
   private IndexColumns(TableDefinition table, List<Integer> ordinals, int interval) {
@@ -133,7 +136,7 @@ public final class IndexColumns {
       return encoder.clear().append(elements.type(), elements, terms.offsets()[row] + number);
     }
     if (isInterval()) {
-      return IntervalKey.of(key[interval], row).appendTo(beforeInterval(key, row, encoder));
+      return intervalOf(key, row).appendTo(beforeInterval(key, row, encoder));
     }
     boolean unused = encoder.encode(types, key, row);
     return encoder;
@@ -147,9 +150,13 @@ public final class IndexColumns {
   /** The ranges of an interval index with the rows that have a row's values and may overlap it. */
   public List<KeyRange> overlapping(ColumnVector[] key, int row) {
     KeyRange equal = KeyRange.startingWith(beforeInterval(key, row, new KeyEncoder()));
-    return IntervalKey.of(key[interval], row).overlapping().stream()
-        .map(equal::followedBy)
-        .toList();
+    return intervalOf(key, row).overlapping().stream().map(equal::followedBy).toList();
+  }
+
+  private IntervalKey intervalOf(ColumnVector[] key, int row) {
+    return key[interval] instanceof LongColumn starts
+        ? IntervalKey.between(starts.get(row), ((LongColumn) key[interval + 1]).get(row))
+        : IntervalKey.of(key[interval], row);
   }
 
   private KeyEncoder beforeInterval(ColumnVector[] key, int row, KeyEncoder encoder) {

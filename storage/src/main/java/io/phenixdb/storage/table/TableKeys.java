@@ -173,12 +173,10 @@ public final class TableKeys {
       }
     }
     List<Needed> all = new ArrayList<>(required.values());
-    for (IndexDefinition index : definitions) {
-      for (IndexPrefix interval : index.intervalIndexes(table)) {
-        IndexColumns columns = new IndexColumns(table, interval);
-        if (all.stream().noneMatch(other -> other.columns.sameAs(columns))) {
-          all.add(new Needed(columns, false));
-        }
+    for (IndexPrefix interval : IndexPrefix.intervals(table, definitions).toList()) {
+      IndexColumns columns = new IndexColumns(table, interval);
+      if (all.stream().noneMatch(other -> other.columns.sameAs(columns))) {
+        all.add(new Needed(columns, false));
       }
     }
     return all;

@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,20 +111,11 @@ final class ExclusionCheck {
       ColumnVector[] key = fetch(part(rowIds, from), interval.columns());
       for (int row = 0; row < key[0].size(); row++) {
         if (!ForeignKeys.anyNull(key, row)) {
-          checkGroup(all(search.apply(columns.overlapping(key, row))), rows);
+          checkGroup(search.apply(columns.overlapping(key, row)).rest(), rows);
         }
       }
     }
     return search != null;
-  }
-
-  private static long[] all(IndexCursor cursor) {
-    LongStream.Builder all = LongStream.builder();
-    long[] some = new long[ROWS_A_SEARCH];
-    for (int count; (count = cursor.next(some, some.length)) > 0; ) {
-      Arrays.stream(some, 0, count).forEach(all);
-    }
-    return all.build().toArray();
   }
 
   private void checkGroups(long[] rowIds, Rows rows) {

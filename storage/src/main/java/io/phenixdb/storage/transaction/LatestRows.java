@@ -67,7 +67,7 @@ final class LatestRows implements LongPredicate {
    * A commit that is being applied is left out, since it may have ended a row and not yet added its
    * new version.
    */
-  private void advance() {
+  void advance() {
     timestamp =
         Math.max(
             transaction.snapshotTimestamp(), transaction.system().state().published().timestamp());

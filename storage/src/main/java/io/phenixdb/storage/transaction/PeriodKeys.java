@@ -10,19 +10,21 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyCursor;
+import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
 import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -50,13 +52,7 @@ final class PeriodKeys {
 
   /** The key's columns, then the start and the end of the period, by their ordinals. */
   private static int[] ordinals(TableDefinition table, ValidTime time, ValidTime.Key key) {
-    int[] ordinals = new int[key.columnIds().size() + 2];
-    for (int i = 0; i < key.columnIds().size(); i++) {
-      ordinals[i] = table.ordinalOf(key.columnIds().get(i));
-    }
-    ordinals[ordinals.length - 2] = table.ordinalOf(time.startColumnId());
-    ordinals[ordinals.length - 1] = table.ordinalOf(time.endColumnId());
-    return ordinals;
+    return time.intervalIndex(table, key).columns().stream().mapToInt(Integer::intValue).toArray();
   }
 
   private static List<Integer> keyColumns(int[] ordinals) {
@@ -90,21 +86,19 @@ final class PeriodKeys {
       Operation.Inserted inserted) {
     int[] ordinals = ordinals(table, time, key);
     ConstraintScope scope = transaction.scopeOf(table, keyColumns(ordinals));
-    KeyLookup lookup = scope.rows().lookup(table, keyColumns(ordinals));
-
+    Neighbours neighbours = new Neighbours(scope, table, key);
     long[] written = inserted.standingRowIds();
     for (int from = 0; from < written.length; from += CHECKED_ROWS) {
       long[] own = Arrays.copyOfRange(written, from, Math.min(written.length, from + CHECKED_ROWS));
       Batch rows = transaction.reader(table).fetch(own, own.length, ordinals, new ScanStatistics());
-      Batch keys = withoutPeriod(rows);
       boolean local = scope instanceof LocalScope;
       if (local) {
         lock(transaction, table, key, keyColumns(ordinals), rows);
       }
       long[][] sameKey =
           local && transaction.actsOnLatestRows()
-              ? latest(transaction, table, keyColumns(ordinals), keys)
-              : lookup.findAll(keys);
+              ? neighbours.latest(transaction, rows)
+              : neighbours.inSnapshot(rows);
 
       requireApart(
           scope.rows().reader(table),
@@ -120,11 +114,11 @@ final class PeriodKeys {
       ConstraintScope scope, TableDefinition table, ValidTime.Key key, long[] rowIds) {
     int[] ordinals = ordinals(table, Objects.requireNonNull(table.validTime()), key);
     TableReader reader = scope.rows().reader(table);
-    KeyLookup lookup = scope.rows().lookup(table, keyColumns(ordinals));
+    Neighbours neighbours = new Neighbours(scope, table, key);
     for (int from = 0; from < rowIds.length; from += CHECKED_ROWS) {
       long[] some = Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + CHECKED_ROWS));
       Batch rows = reader.peek(some, some.length, ordinals, new ScanStatistics());
-      requireApart(reader, key, some, rows, lookup.findAll(withoutPeriod(rows)));
+      requireApart(reader, key, some, rows, neighbours.inSnapshot(rows));
     }
   }
 
@@ -193,14 +187,52 @@ final class PeriodKeys {
     }
   }
 
-  private static long[][] latest(
-      LockingTransaction transaction, TableDefinition table, List<Integer> ordinals, Batch keys) {
-    LatestRows rows =
-        new LatestRows(transaction, transaction.reader(table), new KeyProbe(table, ordinals));
-    ColumnVector[] values = TransactionReader.columns(keys);
-    return IntStream.range(0, keys.size())
-        .mapToObj(row -> rows.findAll(values, row))
-        .toArray(long[][]::new);
+  /**
+   * For rows that are given as key and period, finds the rows with the same key that may overlap.
+   */
+  private static final class Neighbours {
+    private final ConstraintScope scope;
+    private final TableDefinition table;
+    private final List<Integer> keyColumns;
+    private final KeyProbe probe;
+
+    Neighbours(ConstraintScope scope, TableDefinition table, ValidTime.Key key) {
+      this.scope = scope;
+      this.table = table;
+      this.keyColumns = key.columnIds().stream().map(table::ordinalOf).toList();
+      this.probe = new KeyProbe(intervalIndex(table, key));
+    }
+
+    /** Other shards cannot be asked for an interval, so they return all rows with the key. */
+    long[][] inSnapshot(Batch rows) {
+      return scope.rows().reader(table) instanceof TransactionReader reader
+          ? search(reader, rows, reader::visible)
+          : scope.rows().lookup(table, keyColumns).findAll(withoutPeriod(rows));
+    }
+
+    long[][] latest(LockingTransaction transaction, Batch rows) {
+      TransactionReader reader = transaction.reader(table);
+      LatestRows committed = new LatestRows(transaction, reader, probe);
+      committed.advance();
+      return search(reader, rows, id -> id < 0 ? reader.visible(id) : committed.test(id));
+    }
+
+    private long[][] search(TransactionReader reader, Batch rows, LongPredicate counts) {
+      ColumnVector[] values = TransactionReader.columns(rows);
+      return IntStream.range(0, rows.size())
+          .mapToObj(row ->
+              reader.scanIndex(probe, near(probe.columns, values, row), false, counts).rest())
+          .toArray(long[][]::new);
+    }
+  }
+
+  private static IndexColumns intervalIndex(TableDefinition table, ValidTime.Key key) {
+    return new IndexColumns(
+        table, Objects.requireNonNull(table.validTime()).intervalIndex(table, key));
+  }
+
+  private static List<KeyRange> near(IndexColumns index, ColumnVector[] values, int row) {
+    return ForeignKeys.anyNull(values, row) ? List.of() : index.overlapping(values, row);
   }
 
   /** Checks what a transaction is about to commit against the rows that are committed by now. */
@@ -209,15 +241,14 @@ final class PeriodKeys {
     TableStore store = state.table(own.tableId());
     for (ValidTime.Key key : time.keys()) {
       int[] ordinals = ordinals(table, time, key);
-      KeyProbe probe = new KeyProbe(table, keyColumns(ordinals));
-      StoredIndex index = store == null ? null : store.keys().find(probe.columns);
+      StoredIndex index = store == null ? null : store.keys().find(intervalIndex(table, key));
       if (store == null || index == null) {
         continue;
       }
       ColumnSelection period =
           ColumnSelection.of(
               table, new int[] {ordinals[ordinals.length - 2], ordinals[ordinals.length - 1]});
-      KeyEncoder encoder = new KeyEncoder();
+
       for (int i = 0; i < own.chunkCount(); i++) {
         StandingRows rows = own.standingRows(i, table);
         for (int at = 0; rows != null && at < rows.rows().size(); at++) {
@@ -226,20 +257,22 @@ final class PeriodKeys {
           for (int c = 0; c < values.length; c++) {
             values[c] = rows.rows().column(ordinals[c]);
           }
-          ColumnVector[] keys = Arrays.copyOf(values, values.length - 2);
-          index
-              .index()
-              .forEach(
-                  keys,
-                  row,
-                  encoder,
-                  id -> {
-                    if (store.standing(id)
-                        && !own.hasEnded(id)
-                        && overlaps(store, period, id, values, row)) {
-                      throw violation(table, key, keys);
-                    }
-                  });
+          LongPredicate conflicts =
+              id ->
+                  store.standing(id)
+                      && !own.hasEnded(id)
+                      && overlaps(store, period, id, values, row);
+          if (new KeyCursor(
+                      index.index().ordered(),
+                      null,
+                      near(index.columns(), values, row),
+                      false,
+                      conflicts)
+                  .rest()
+                  .length
+              > 0) {
+            throw violation(table, key, Arrays.copyOf(values, values.length - 2));
+          }
         }
       }
     }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles the conditions on one column of an index. */
@@ -38,6 +37,14 @@ record ColumnBounds(int position, DataType type) {
         Evaluator value = compiler.apply(overlaps.value());
         yield context ->
             overlapping(value.evaluate(Evaluator.ONE_ROW, context), overlaps.orEmpty());
+      }
+      case KeyCondition.During during -> {
+        Evaluator from = compiler.apply(during.from());
+        Evaluator to = compiler.apply(during.to());
+        yield context ->
+            from.value(context) instanceof Long first && to.value(context) instanceof Long last
+                ? boxes(IntervalKey.between(first, last).overlapping())
+                : List.of();
       }
       case KeyCondition.IsNull test -> {
         List<KeyBox> boxes = List.of(isNull(position, !test.negated()));
@@ -89,11 +96,17 @@ record ColumnBounds(int position, DataType type) {
     if (interval.isEmpty()) {
       return List.of(KeyBox.ALL); // Every range contains the empty one.
     }
-    return Stream.concat(
-            interval.overlapping().stream(),
-            orEmpty ? Stream.of(IntervalKey.OF_EMPTY) : Stream.empty())
-        .map(range -> KeyBox.of(position, range, false))
-        .toList();
+    List<KeyBox> boxes = boxes(interval.overlapping());
+    if (orEmpty) {
+      boxes.add(KeyBox.of(position, IntervalKey.OF_EMPTY, false));
+    }
+    return boxes;
+  }
+
+  private List<KeyBox> boxes(List<KeyRange> ranges) {
+    List<KeyBox> boxes = new ArrayList<>();
+    ranges.forEach(range -> boxes.add(KeyBox.of(position, range, false)));
+    return boxes;
   }
 
   private ColumnVector asRange(@Nullable Object value) {

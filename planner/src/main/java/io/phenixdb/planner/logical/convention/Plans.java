@@ -8,11 +8,13 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Builds and copies logical operators. Stateless. */
@@ -95,5 +97,13 @@ public final class Plans {
   /** The estimated number of rows. */
   public static double rows(RelNode rel) {
     return rel.getCluster().getMetadataQuery().getRowCount(rel);
+  }
+
+  /** Whether the branches of a union need no conversion. */
+  public static boolean hasOneRowType(Union union) {
+    return union.getInputs().stream()
+        .allMatch(input ->
+            SqlTypeUtil.equalAsStructSansNullability(
+                union.getCluster().getTypeFactory(), input.getRowType(), union.getRowType(), null));
   }
 }

@@ -6,10 +6,8 @@ import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.optimizer.adapter.search.Monotone;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.SortKey;
-import io.phenixdb.planner.plan.physical.WindowFunction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -20,12 +18,12 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexWindow;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * before the bound, the operator returns exactly its output rows whose keys are before the bound.
  */
 final class OrderTrace {
-  private static final Set<WindowFunction> RANKINGS =
-      Set.of(WindowFunction.ROW_NUMBER, WindowFunction.RANK, WindowFunction.DENSE_RANK);
 
   /**
    * Where the trace has ended.
@@ -127,7 +123,7 @@ final class OrderTrace {
   private void visit(Source at) {
     if (at.table() != null) {
       sources.add(at);
-    } else if (at.rel instanceof Union union && hasOneRowType(union)) {
+    } else if (at.rel instanceof Union union && Plans.hasOneRowType(union)) {
       groups |= !union.all;
       for (int i = 0; i < union.getInputs().size(); i++) {
         RelNode input = union.getInput(i);
@@ -164,13 +160,6 @@ final class OrderTrace {
       groups = true;
       visit(at.below(0, keys).asTop());
     }
-  }
-
-  private static boolean hasOneRowType(Union union) {
-    return union.getInputs().stream()
-        .allMatch(input ->
-            SqlTypeUtil.equalAsStructSansNullability(
-                union.getCluster().getTypeFactory(), input.getRowType(), union.getRowType(), null));
   }
 
   /** The keys before the first one that cannot be restated. */
@@ -222,7 +211,7 @@ final class OrderTrace {
         && call.getArgList().equals(extreme.getArgList());
   }
 
-  /** Partition keys pass. So does the order of a ranking, which only counts the rows before. */
+  /** Partition keys pass. So does the order of a window that only reads the rows before. */
   private List<RexNode> below(Project project, List<RexNode> keys) {
     List<RexNode> partitioned =
         leading(keys, key -> Rewrites.isPartitionKey(project, key) ? key : null);
@@ -241,7 +230,7 @@ final class OrderTrace {
             .findFirst()
             .orElse(null);
     if (order == null
-        || !RANKINGS.contains(WindowOperator.functionOf(over))
+        || !looksBackOnly(over)
         || !(Monotone.find(key, order.left::equals) instanceof Monotone function)) {
       return false;
     }
@@ -250,5 +239,21 @@ final class OrderTrace {
     boolean sameDirection = order.getDirection().isDescending() == first.descending();
     return function.increasing() == sameDirection
         && (first.nullsFirst() || !nullsFirst || !order.left.getType().isNullable());
+  }
+
+  /** Whether a window function reads no row behind the peers of the current one. */
+  private static boolean looksBackOnly(RexOver over) {
+    List<RexNode> arguments = over.getOperands();
+    return switch (WindowOperator.functionOf(over)) {
+      case ROW_NUMBER, RANK, DENSE_RANK -> true;
+      case LAG ->
+          arguments.size() == 1
+              || (arguments.get(1) instanceof RexLiteral rows
+                  && rows.getValue() instanceof Number count
+                  && count.doubleValue() >= 0);
+      case AGGREGATE, FIRST_VALUE, LAST_VALUE, NTH_VALUE ->
+          !over.getWindow().getUpperBound().isFollowing();
+      case PERCENT_RANK, CUME_DIST, NTILE, LEAD, ANOMALY_SCORE -> false;
+    };
   }
 }

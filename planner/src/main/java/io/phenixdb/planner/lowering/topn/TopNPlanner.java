@@ -18,9 +18,11 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -33,6 +35,7 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Uncollect;
 import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.schema.TransientTable;
@@ -56,6 +59,9 @@ public final class TopNPlanner {
 
   /** Below this cost, an index search is used without comparing costs, as it is on one table. */
   private static final double CHEAP_ROUND = 1_000_000;
+
+  /** Below this cost, a limit without an order is left as it is. */
+  private static final double CHEAP_QUERY = 100_000;
 
   /** The nearest rows are taken to come in groups of this size, such as chunks of one document. */
   private static final double ROWS_A_GROUP = 3;
@@ -86,6 +92,17 @@ public final class TopNPlanner {
     return lowered(lowering.context().rewrites() ? rewritten(query) : query);
   }
 
+  /** A query of which only one row is read, with that row goal if it has joins or groups. */
+  public static RelNode firstRow(RelNode query) {
+    return Plans.has(query, Join.class) || Plans.has(query, Aggregate.class)
+        ? LogicalSort.create(
+            query,
+            RelCollations.EMPTY,
+            null,
+            query.getCluster().getRexBuilder().makeExactLiteral(BigDecimal.ONE))
+        : query;
+  }
+
   private PhysicalPlan lowered(RelNode rel) {
     return lowering.lower(optimizer.optimize(rel));
   }
@@ -94,11 +111,8 @@ public final class TopNPlanner {
     List<RelNode> inputs = given.getInputs().stream().map(this::rewritten).toList();
     RelNode rel = inputs.equals(given.getInputs()) ? given : Plans.replaced(given, inputs);
     PhysicalPlan plan =
-        rel instanceof Sort sort
-                && sort.fetch != null
-                && !sort.getCollation().getKeys().isEmpty()
-                && canRepeat(sort)
-            ? guarded(sort)
+        rel instanceof Sort sort && sort.fetch != null && canRepeat(sort)
+            ? sort.getCollation().getKeys().isEmpty() ? inAnyOrder(sort) : guarded(sort)
             : null;
     return plan == null ? rel : new LoweredRel(rel, plan, plan.notes().estimatedRows());
   }
@@ -130,6 +144,44 @@ public final class TopNPlanner {
           rel.getInputs().stream().allMatch(TopNPlanner::isRelational);
       default -> false;
     };
+  }
+
+  /**
+   * A limit without an order may take the order of any index, so that a join or an aggregate below
+   * it does not have to read all rows before it returns the first. Null if that gains little.
+   */
+  private @Nullable PhysicalPlan inAnyOrder(Sort limit) {
+    RelNode rows =
+        limit.getInput() instanceof Project top && !top.containsOver()
+            ? top.getInput()
+            : limit.getInput();
+    // The rows of a sorted subquery keep their order.
+    if (!isBlocking(rows) || Plans.has(rows, Sort.class) || Plans.has(rows, LoweredRel.class)) {
+      return null;
+    }
+    for (int column = 0; column < rows.getRowType().getFieldCount(); column++) {
+      Sort sort = LogicalSort.create(rows, RelCollations.of(column), limit.offset, limit.fetch);
+      OrderTrace trace = new OrderTrace(rows, order(sort));
+      if (sources(trace, 1, order(sort)).stream().allMatch(SourcePlanner::hasIndex)) {
+        PhysicalPlan whole =
+            lowered(LogicalSort.create(rows, RelCollations.EMPTY, limit.offset, limit.fetch));
+        PhysicalPlan first =
+            costs.of(whole) < CHEAP_QUERY ? null : ifCheaper(sort, trace, 1, whole);
+        return first == null || rows.equals(limit.getInput())
+            ? first
+            : lowering.lower(
+                Plans.withInput(
+                    limit.getInput(), 0, new LoweredRel(rows, first, Plans.rows(limit))));
+      }
+    }
+    return null;
+  }
+
+  private static boolean isBlocking(RelNode rel) {
+    return rel instanceof Join
+        || rel instanceof Aggregate
+        || rel instanceof PerRowJoin
+        || (rel instanceof Filter filter && isBlocking(filter.getInput()));
   }
 
   private @Nullable PhysicalPlan guarded(Sort sort) {

@@ -103,7 +103,7 @@ public final class QueryOptimizer {
     rel = rel.accept(new EmptyBranches());
     RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
     rel = implied.equals(rel) ? rel : pushDown(implied);
-    return Rules.apply(pruned(rel), new FirstPlacesRule());
+    return Rules.apply(pruned(rel), new FirstPlacesRule(), new RowNumberLimitRule());
   }
 
   /** A plan without the columns that nothing reads. */

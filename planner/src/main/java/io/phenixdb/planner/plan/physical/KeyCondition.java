@@ -80,6 +80,10 @@ public sealed interface KeyCondition {
   @WireName("Overlaps")
   record Overlaps(int position, Expression value, boolean orEmpty) implements OfColumn {}
 
+  /** The period of an interval index has a point between two values, inclusive. */
+  @WireName("During")
+  record During(int position, Expression from, Expression to) implements OfColumn {}
+
   /** The column equals an element of an array. */
   @WireName("AnyOf")
   record AnyOf(int position, Expression array) implements OfColumn {}

@@ -393,10 +393,10 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private Expression subquery(RexSubQuery subquery, SubqueryParameters subqueries) {
-    PhysicalPlan plan = plan(subquery.rel, subqueries);
     return subquery.getKind() == SqlKind.EXISTS
-        ? new Expression.ExistsSubquery(plan)
-        : new Expression.ScalarSubquery(plan, TypeMapping.expressionType(subquery.getType()));
+        ? new Expression.ExistsSubquery(plan(TopNPlanner.firstRow(subquery.rel), subqueries))
+        : new Expression.ScalarSubquery(
+            plan(subquery.rel, subqueries), TypeMapping.expressionType(subquery.getType()));
   }
 
   @Override

@@ -1,15 +1,30 @@
 package io.phenixdb.storage.index.key;
 
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads row ids in the order of their keys. Confined to one thread. */
 public abstract sealed class IndexCursor permits KeyCursor, MergedCursor, PagedCursor {
+  private static final int SMALL_BATCH_ROWS = 32;
+
   /**
    * Reads the next visible rows.
    *
    * @return how many ids were stored; less than {@code most} only at the end
    */
   public abstract int next(long[] rowIds, int most);
+
+  /** Reads all remaining rows. */
+  public long[] rest() {
+    LongStream.Builder all = LongStream.builder();
+    long[] some = new long[SMALL_BATCH_ROWS];
+    for (int count; (count = next(some, some.length)) > 0; ) {
+      for (int i = 0; i < count; i++) {
+        all.add(some[i]);
+      }
+    }
+    return all.build().toArray();
+  }
 
   /**
    * The first key column of the rows that {@link #next} returned last. That column must have layout

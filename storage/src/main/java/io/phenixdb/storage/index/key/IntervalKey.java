@@ -10,9 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A range or a network as a closed interval of numbers that contains it. An ordered index keeps it
- * under its length class and its lower end. The intervals of one class that overlap a query then
- * begin in one range of keys, no earlier than the greatest length of that class before the query.
+ * A range, a period or a network as a closed interval of numbers that contains it. An ordered index
+ * keeps it under its length class and its lower end. The intervals of one class that overlap a
+ * query then begin in one range of keys, no earlier than the greatest length of that class before
+ * the query.
  */
 public record IntervalKey(long lower, long upper) {
   private static final IntervalKey EMPTY = new IntervalKey(0, -1);
@@ -44,6 +45,11 @@ public record IntervalKey(long lower, long upper) {
     RangeKey range =
         RangeKey.of(values.type(), values.bytes(), values.start(row), values.keyEnd(row));
     return range == null ? EMPTY : new IntervalKey(range.lowerPosition(), range.upperPosition());
+  }
+
+  /** The interval between two points, in either order. */
+  public static IntervalKey between(long one, long other) {
+    return new IntervalKey(Math.min(one, other), Math.max(one, other));
   }
 
   /** Of an IPv6 address, the first 64 bits count. */

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.index.key.IntervalKey;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,8 +107,13 @@ final class IndexChoice {
 
   private IndexAccess access(IndexPrefix index, Expression condition) {
     if (index.interval()) {
-      int last = index.lastKey(table);
-      KeyCondition overlaps = new IntervalConditions(index.columns().get(last), last).of(condition);
+      int last = index.intervalPosition(table);
+      int column = index.columns().get(last);
+      IntervalConditions interval = new IntervalConditions(column, last);
+      KeyCondition overlaps =
+          IntervalKey.supports(table.columns().get(column).type())
+              ? interval.of(condition)
+              : interval.ofPeriod(new KeyConditions(table, index.columns()).of(condition));
       // It lacks the rows without an interval, so the other columns alone cannot be searched.
       return new IndexAccess(
           index,

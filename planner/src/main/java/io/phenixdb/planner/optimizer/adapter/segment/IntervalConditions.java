@@ -7,11 +7,12 @@ import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the condition on the interval of an interval index from a filter.
  *
- * @param column the ordinal of the range or network in the table
+ * @param column the ordinal of the range, the network or the start of the period in the table
  * @param position of that column in the index
  */
 record IntervalConditions(int column, int position) {
@@ -51,6 +52,30 @@ record IntervalConditions(int column, int position) {
       }
     }
     return KeyCondition.TRUE;
+  }
+
+  /**
+   * The same for a period, from the conditions on its start and its end, which is the next column.
+   */
+  KeyCondition ofPeriod(KeyCondition bounds) {
+    return bound(bounds, position, KeyCondition.Comparison.LESS_OR_EQUAL) instanceof Expression to
+            && bound(bounds, position + 1, KeyCondition.Comparison.GREATER_OR_EQUAL)
+                instanceof Expression from
+        ? new KeyCondition.During(position, from, to)
+        : KeyCondition.TRUE;
+  }
+
+  private static @Nullable Expression bound(
+      KeyCondition bounds, int position, KeyCondition.Comparison side) {
+    for (KeyCondition part :
+        bounds instanceof KeyCondition.And and ? and.parts() : List.of(bounds)) {
+      if (part instanceof KeyCondition.Compare compare
+          && compare.position() == position
+          && compare.comparison().inclusive() == side) {
+        return compare.value();
+      }
+    }
+    return null;
   }
 
   private boolean isIndexed(Expression value) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
                   .map(value -> compare(list.operand(), Comparison.EQUAL, value))
                   .toList());
       case Expression.Column flag -> is(flag, true);
-      default -> TRUE;
+      default -> ofChoice(filter, this::of);
     };
   }
 
@@ -69,6 +70,49 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
     };
   }
 
+  /** What holds for a CASE or COALESCE that chooses the same of two branches for all rows. */
+  private static KeyCondition ofChoice(
+      Expression value, Function<Expression, KeyCondition> ofBranch) {
+    if (!(asChoice(value) instanceof Expression.Case choice)) {
+      return TRUE;
+    }
+    Expression test = choice.conditions().getFirst();
+    KeyCondition first = ofBranch.apply(choice.results().getFirst());
+    KeyCondition second = ofBranch.apply(choice.otherwise());
+    return first.equals(TRUE)
+        ? or(List.of(new KeyCondition.When(test), second))
+        : or(
+            List.of(
+                first,
+                second.equals(TRUE)
+                    ? new KeyCondition.When(test(LogicOperator.IS_NOT_TRUE, test))
+                    : second));
+  }
+
+  private static Expression.@Nullable Case asChoice(Expression value) {
+    if (value instanceof Expression.Call call
+        && call.function() == LogicOperator.COALESCE
+        && call.arguments().size() == 2
+        && !isConstant(call)) {
+      Expression first = call.arguments().getFirst();
+      return asChoice(
+          new Expression.Case(
+              List.of(test(LogicOperator.IS_NOT_NULL, first)),
+              List.of(first),
+              call.arguments().getLast(),
+              call.type()));
+    }
+    return value instanceof Expression.Case choice
+            && choice.conditions().size() == 1
+            && isConstant(choice.conditions().getFirst())
+        ? choice
+        : null;
+  }
+
+  private static Expression test(LogicOperator operator, Expression operand) {
+    return new Expression.Call(operator, List.of(operand), DataType.BOOLEAN);
+  }
+
   /** The conjunction, with the parts on earlier columns first. */
   static KeyCondition and(List<KeyCondition> parts) {
     List<KeyCondition> kept = new ArrayList<>();
@@ -96,8 +140,11 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
 
   private KeyCondition compare(Expression operand, Comparison comparison, Expression value) {
     Expression.Column column = column(operand);
-    if (column == null || !isConstant(value)) {
+    if (column == null) {
       return TRUE;
+    }
+    if (!isConstant(value)) {
+      return ofChoice(value, chosen -> compare(operand, comparison, chosen));
     }
     DataType type = column.type();
     // The comparison has cast the value to a common type, perhaps from that of the column.
@@ -178,14 +225,15 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
     return Immutability.isSteadyInStatement(expression);
   }
 
-  /** Whether a filter has an OR with an operand that reads no row. */
+  /** Whether a filter has an OR or a choice with an operand that reads no row. */
   static boolean isOptional(Expression filter) {
-    return Operands.of(filter).stream()
-        .anyMatch(part ->
-            isOptional(part)
-                || (filter instanceof Expression.Call call
-                    && call.function() == LogicOperator.OR
-                    && isConstant(part)));
+    return asChoice(filter) != null
+        || Operands.of(filter).stream()
+            .anyMatch(part ->
+                isOptional(part)
+                    || (filter instanceof Expression.Call call
+                        && call.function() == LogicOperator.OR
+                        && isConstant(part)));
   }
 
   /** The positions that a condition mentions. */

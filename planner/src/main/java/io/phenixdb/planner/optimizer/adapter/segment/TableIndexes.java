@@ -43,10 +43,16 @@ public final class TableIndexes {
     return List.copyOf(indexes.values());
   }
 
+  /** Whether a table has any index. */
+  public static boolean areOn(TableDefinition table, Catalog catalog) {
+    return !table.keys().isEmpty()
+        || !table.foreignKeys().isEmpty()
+        || !catalog.indexesOf(table.id()).isEmpty();
+  }
+
   /** The interval indexes. The protocol between shards cannot name them. */
   static Stream<IndexPrefix> intervals(TableDefinition table, Catalog catalog) {
-    return catalog.indexesOf(table.id()).stream()
-        .flatMap(index -> index.intervalIndexes(table).stream())
+    return IndexPrefix.intervals(table, catalog.indexesOf(table.id()))
         .filter(_ -> catalog.sharding().map().count() == 0);
   }
 
