@@ -20,9 +20,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes the tour on a few papers and has the console open a database in files, without a word: the
- * launcher records the classes that are loaded, so that later starts are quicker. What is answered
- * does not matter.
+ * Runs the tour on a few papers and some queries on a database in files, without output. The
+ * launcher records the loaded classes and the method profiles, so that later starts are faster.
  */
 public final class Rehearsal {
   private static final int PAPERS = 200;
