@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- The random queries, with H2 to compare them with. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId><version>${project.version}</version></dependency>
     <!-- The tenant isolation test also runs through these ports. -->

@@ -5,6 +5,7 @@ import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.cluster.ShardFaultsCampaign;
 import io.phenixdb.torture.shard.Simulation;
+import io.phenixdb.torture.soak.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
@@ -49,7 +51,7 @@ final class TortureCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "PART",
-      description = "storage, sql, cluster or simulate (default: storage and sql)")
+      description = "storage, sql, cluster, soak or simulate (default: storage and sql)")
   private String part = "all";
 
   @Option(names = "--seed", paramLabel = "N", description = "makes the same cases again")
@@ -83,14 +85,29 @@ final class TortureCommand implements Callable<Integer> {
       description = "with cluster: run rolling upgrades from the release in this folder")
   private @Nullable Path release;
 
-  @Option(names = "--shards", description = "with cluster: five nodes with shards in three zones")
+  @Option(
+      names = "--shards",
+      description = "with cluster: five nodes with shards in three zones; with soak: three nodes")
   private boolean shards;
+
+  @Option(
+      names = "--heap",
+      paramLabel = "MIB",
+      description = "with soak: each server's heap, a tenth of the data (default: 1024)")
+  private @Nullable Integer heapMebibytes;
 
   @Override
   public Integer call() throws Exception {
     // Faults are expected here: what the engine says about them is no news.
     ENGINE.setLevel(Level.OFF);
     PrintWriter err = spec.commandLine().getErr();
+    if (part.equals("soak")) {
+      return soak(err);
+    }
+    if (heapMebibytes != null) {
+      err.println("phenix: --heap goes with the part soak");
+      return 2;
+    }
     if (part.equals("simulate")) {
       return simulate(err);
     }
@@ -98,7 +115,8 @@ final class TortureCommand implements Callable<Integer> {
     try {
       chosenPart = Part.valueOf(part.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      err.println("phenix: torture knows storage, sql, cluster and simulate, not '" + part + "'");
+      err.println(
+          "phenix: torture knows storage, sql, cluster, soak and simulate, not '" + part + "'");
       return 2;
     }
     if (release != null && chosenPart != Part.CLUSTER) {
@@ -153,6 +171,32 @@ final class TortureCommand implements Callable<Integer> {
     } finally {
       delete(work);
     }
+  }
+
+  private int soak(PrintWriter err) throws Exception {
+    int heap = Objects.requireNonNullElse(heapMebibytes, 1_024);
+    if (minutes <= 0 || heap < 256 || release != null || single != null || !only.isEmpty()) {
+      err.println(
+          "phenix: soak takes only --minutes above 0, --heap of at least 256, --shards, --seed and --dir");
+      return 2;
+    }
+    Path work = Files.createTempDirectory(Files.createDirectories(parentFolder()), "run");
+    Soak soak =
+        new Soak(
+            new Soak.Options(
+                Duration.ofMillis((long) (minutes * 60_000)),
+                heap,
+                10L * heap << 20,
+                shards,
+                seed == null ? System.nanoTime() & 0xFFFF_FFFFL : seed),
+            work,
+            spec.commandLine().getOut());
+    if (soak.run().failed() == 0) {
+      delete(work);
+    } else {
+      err.println("phenix: the databases and logs stay in " + work);
+    }
+    return soak.report(parentFolder()) ? 0 : 1;
   }
 
   private Path parentFolder() {
