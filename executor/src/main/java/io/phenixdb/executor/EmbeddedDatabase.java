@@ -77,6 +77,7 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -222,7 +223,7 @@ public final class EmbeddedDatabase implements Database {
     this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), meters);
     MemoryBudget memory =
         ofMain == null
-            ? new MemoryBudget("the database", options.memoryBytes(), engine::yieldMemory)
+            ? new MemoryBudget("the database", options.memoryBytes(), MemoryPool.OF_PROCESS)
             : ofMain.memory();
     this.group =
         ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;

@@ -2,8 +2,9 @@ package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
+import io.phenixdb.storage.runtime.memory.MemoryUse;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,57 +14,71 @@ import org.jspecify.annotations.Nullable;
  * <p>A child counts against its parent as well; closing it gives back what is still reserved.
  */
 public final class MemoryBudget implements AutoCloseable {
-  private static final int TOLD_SHARE = 64;
+  private static final int TOLD_SHARE = 128;
+  private static final int GUARANTEED_SHARE = 6;
 
   private final String owner;
   private final long limitBytes;
   private final @Nullable MemoryBudget parent;
   private final AtomicLong reserved = new AtomicLong();
-  private final LongConsumer listener;
-  private volatile long toldBytes;
+  private final @Nullable PoolShare share;
 
   /** A budget without a parent; {@code owner} names it in the error message. */
   public MemoryBudget(String owner, long limitBytes) {
-    this(owner, limitBytes, null, bytes -> {});
+    this(owner, limitBytes, null, null);
   }
 
-  /**
-   * A budget without a parent.
-   *
-   * @param listener is told the bytes reserved when they have changed by a {@value #TOLD_SHARE}th
-   *     of the limit
-   */
-  public MemoryBudget(String owner, long limitBytes, LongConsumer listener) {
-    this(owner, limitBytes, null, listener);
+  /** The budget of all statements of a database, with an account in the pool of the process. */
+  public MemoryBudget(String owner, long limitBytes, MemoryPool pool) {
+    this(owner, limitBytes, null, new PoolShare(pool, pool.open(MemoryUse.STATEMENTS)));
+  }
+
+  private record PoolShare(MemoryPool pool, MemoryPool.Account account) {
+    /**
+     * Whether statements may hold so many bytes. Some memory is theirs however full the pool is.
+     */
+    boolean allows(long total, boolean canSpill) {
+      long more = total - account.bytes();
+      return pool.usedBytes(MemoryUse.STATEMENTS) + more <= pool.limitBytes() / GUARANTEED_SHARE
+          || (canSpill ? pool.hasRoom(more) : !pool.isExhausted(more));
+    }
+
+    void report(long total) {
+      if (total == 0 || Math.abs(total - account.bytes()) > pool.limitBytes() / TOLD_SHARE) {
+        account.set(total);
+        if (total > 0) {
+          pool.evict();
+        }
+      }
+    }
   }
 
   private MemoryBudget(
-      String owner, long limitBytes, @Nullable MemoryBudget parent, LongConsumer listener) {
+      String owner, long limitBytes, @Nullable MemoryBudget parent, @Nullable PoolShare share) {
     if (limitBytes < 0) {
       throw new IllegalArgumentException("negative memory limit " + limitBytes);
     }
     this.owner = owner;
     this.limitBytes = limitBytes;
     this.parent = parent;
-    this.listener = listener;
+    this.share = share;
   }
 
   private void tell() {
-    long now = reserved.get();
-    if (Math.abs(now - toldBytes) > limitBytes / TOLD_SHARE) {
-      toldBytes = now;
-      listener.accept(now);
+    if (share != null) {
+      share.report(reserved.get());
     }
   }
 
   /** A budget of at most {@code limitBytes} that also counts against this one. */
   public MemoryBudget child(String childOwner, long childLimitBytes) {
-    return new MemoryBudget(childOwner, childLimitBytes, this, bytes -> {});
+    return new MemoryBudget(childOwner, childLimitBytes, this, null);
   }
 
   /** Takes bytes unless that would exceed this budget or its parent's; says whether it did. */
   public boolean tryReserve(long bytes) {
-    if (reserved.addAndGet(bytes) > limitBytes) {
+    long total = reserved.addAndGet(bytes);
+    if (total > limitBytes || (share != null && !share.allows(total, true))) {
       reserved.addAndGet(-bytes);
       return false;
     }
@@ -88,6 +103,14 @@ public final class MemoryBudget implements AutoCloseable {
               + " bytes of memory, its limit is "
               + limitBytes
               + "; narrow the statement or raise the limit");
+    }
+    if (share != null && !share.allows(total, false)) {
+      reserved.addAndGet(-bytes);
+      throw new DatabaseException(
+          SqlState.OUT_OF_MEMORY,
+          "the statement needs "
+              + bytes
+              + " more bytes, and the heap is full (see sys.memory); run it later, or give the JVM a larger heap (-Xmx)");
     }
     if (parent != null) {
       try {

@@ -26,6 +26,7 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -181,6 +182,7 @@ public final class SystemTableProvider implements SystemTables {
     own("tier_prices", costs::tierPrices);
     own("placement", (reading, sink) -> costs.placement(sink));
     own("hardware", (reading, sink) -> costs.hardware(sink));
+    own("memory", (reading, sink) -> MemoryRows.of(MemoryPool.OF_PROCESS, sink));
   }
 
   private void standard(String table, SystemRows rows) {

@@ -262,7 +262,8 @@ class TableHealthTest {
                       "costs",
                       "cost_forecast",
                       "placement",
-                      "hardware")
+                      "hardware",
+                      "memory")
                   .map(table -> "SELECT * FROM sys." + table),
               Stream.of("EXPLAIN TIER POLICY", "CLUSTER event BY (tenant)"))
           .forEach(sql -> assertState(SqlState.INSUFFICIENT_PRIVILEGE, () -> run(ann, sql)));

@@ -2,6 +2,8 @@ package io.phenixdb.server.limit;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
+import io.phenixdb.storage.runtime.memory.MemoryUse;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,9 @@ public final class RequestMemory {
 
   /** What a byte of a request may grow to while it is parsed and planned. */
   private static final int EXPANSION = 64;
+
+  /** How many times a request is usually held, in bytes and decoded. */
+  private static final int COPIES = 3;
 
   private final int capacityKib;
   private final Semaphore freeKib;
@@ -48,7 +53,13 @@ public final class RequestMemory {
     int wantedKib = (int) Math.min(capacityKib, (lengthBytes >> 10) * EXPANSION);
     try {
       if (freeKib.tryAcquire(wantedKib, patience.toMillis(), TimeUnit.MILLISECONDS)) {
-        return () -> freeKib.release(wantedKib);
+        MemoryPool.Account account = MemoryPool.OF_PROCESS.open(MemoryUse.REQUESTS);
+        account.set(lengthBytes * COPIES);
+        MemoryPool.OF_PROCESS.evict();
+        return () -> {
+          account.close();
+          freeKib.release(wantedKib);
+        };
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

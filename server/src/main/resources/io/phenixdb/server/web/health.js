@@ -5,13 +5,15 @@ const queries = {
   tables: 'SELECT * FROM sys.table_health ORDER BY bytes DESC LIMIT 20',
   vectors: 'SELECT * FROM sys.vector_health',
   hardware: 'SELECT name, "value", effect FROM sys.hardware',
+  memory: 'SELECT consumer, bytes, when_short FROM sys.memory',
 };
 
-/** The health of data, which is examined on request because that reads it, and the hardware. */
+/** The health of data, which is examined on request because that reads it, memory and hardware. */
 export class HealthPanels {
   #tables = h('div', {class: 'panel-body'});
   #vectors = h('div', {class: 'panel-body'});
   #hardware = h('div', {class: 'panel-body'});
+  #memory = h('div', {class: 'panel-body'});
   #due = [[this.#hardware, queries.hardware, hardware]];
   #examine = button('Examine', () => {
     this.#examine.disabled = true;
@@ -22,10 +24,12 @@ export class HealthPanels {
     panel('Data health', h('div', {class: 'health'},
       h('p', {class: 'hint'}, this.#examine, ' samples the segments and vector columns of all tables.'),
       this.#tables, this.#vectors)),
+    panel('Memory pool', this.#memory),
     panel('Hardware', this.#hardware),
   ];
 
   async refresh(connection) {
+    this.#due.push([this.#memory, queries.memory, memory]);
     while (this.#due.length > 0) {
       const [element, query, draw] = this.#due.shift();
       try {
@@ -64,4 +68,9 @@ function vectors(rows) {
 
 function hardware(rows) {
   return table(['Property', 'Value', 'Effect'], rows.map(row => [row.name, row.value ?? '-', row.effect ?? '']));
+}
+
+function memory(rows) {
+  return table(['Consumer', 'Size', 'When memory is short'],
+    rows.map(row => [row.consumer, bytesText(row.bytes), row.when_short ?? '']));
 }

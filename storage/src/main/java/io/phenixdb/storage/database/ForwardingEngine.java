@@ -307,11 +307,6 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
-  public void yieldMemory(long heldByStatements) {
-    run(engine -> engine.yieldMemory(heldByStatements));
-  }
-
-  @Override
   public @Nullable Path directory() {
     return call(engine -> engine.directory());
   }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.NewFile;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.table.heat.CountMemory;
 import io.phenixdb.storage.table.segment.BlockCache;
 import io.phenixdb.storage.table.segment.Segment;
@@ -27,10 +28,7 @@ import io.phenixdb.storage.tier.remote.RemotePlaces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Locale;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -46,28 +44,18 @@ final class SegmentStores {
   private static final int COUNT_SHARE = 64;
   private static final long MAX_COUNT_BYTES = 256L << 20;
 
-  /** What the program itself takes of the heap, about. */
-  private static final long PROGRAM_BYTES = 24L << 20;
-
-  /** The depots of this JVM, which share its heap. One that was never closed is forgotten. */
-  private static final Set<SegmentStores> OPEN =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
   private final ObjectStore local;
   private final ObjectStore cold;
   private final @Nullable RemotePlaces places;
   private final @Nullable NewFile directory;
-  private final HotBudget hot;
-  private final LongSupplier setBytes;
+  private final EngineMemory memory;
   private final BlockCache cache;
-  private final HeapPressure pressure = new HeapPressure();
+
   private final CountMemory counts =
       new CountMemory(Math.min(MAX_COUNT_BYTES, Runtime.getRuntime().maxMemory() / COUNT_SHARE));
   private final AtomicLong nextSegmentId = new AtomicLong(1);
   private final AtomicLong nextTemporary = new AtomicLong(1);
   private volatile @Nullable SegmentRepair repair;
-  private volatile long statementBytes;
-  private volatile LongSupplier indexBytes = () -> 0;
 
   private SegmentStores(
       ObjectStore local,
@@ -75,15 +63,13 @@ final class SegmentStores {
       @Nullable NewFile directory,
       HotBudget hot,
       LongSupplier setBytes) {
-    this.setBytes = setBytes;
+
     this.local = local;
     this.cold = cold;
     this.places = cold instanceof RemotePlaces remote ? remote : null;
     this.directory = directory;
-    OPEN.add(this);
-    this.hot = hot;
-    this.cache = new BlockCache(this::cacheBytes);
-    hot.onGrowth(cache::shrink);
+    this.memory = new EngineMemory(MemoryPool.OF_PROCESS, hot, setBytes);
+    this.cache = memory.cache();
   }
 
   /**
@@ -107,42 +93,18 @@ final class SegmentStores {
         cacheBytes);
   }
 
-  /**
-   * Rows, indexes, statements and the cache share three quarters of the heap: the cache has what
-   * the others leave, and at least a sixteenth. New rows count twice, for they are copied on their
-   * way into files. Not all of them can be counted: what the collector of garbage finds when memory
-   * is short counts too. Databases that are open at the same time divide it evenly.
-   */
+  /** The size that the cache may have now. */
   long cacheBytes() {
-    long set = setBytes.getAsLong();
-    if (set > 0) {
-      return set;
-    }
-    long heap = Runtime.getRuntime().maxMemory();
-    long others =
-        PROGRAM_BYTES
-            + cache.slotBytes()
-            + hot.usedBytes()
-            + hot.movingBytes()
-            + statementBytes
-            + indexBytes.getAsLong();
-    long found = pressure.othersBytes(cache.usedBytes());
-    return Math.max(heap / 4 * 3 - Math.max(others, found), heap / 16) / Math.max(1, OPEN.size());
+    return memory.cacheBytes();
   }
 
   /** Leaves the cache what vector indexes and graphs do not take. */
   void leaveRoomFor(LongSupplier bytesOfIndexes) {
-    indexBytes = bytesOfIndexes;
+    memory.countSearchIndexes(bytesOfIndexes);
   }
 
   /** Makes the cache give up what others have taken of its memory. */
   void giveWay() {
-    cache.shrink();
-  }
-
-  /** Makes the cache give way to statements that hold so many bytes. */
-  void yieldTo(long heldByStatements) {
-    statementBytes = heldByStatements;
     cache.shrink();
   }
 
@@ -153,11 +115,11 @@ final class SegmentStores {
 
   /** Leaves the memory of the cache to others. */
   void close() {
-    OPEN.remove(this);
+
     if (repair instanceof SegmentRepair open) {
       open.close();
     }
-    cache.clear();
+    memory.close();
     if (places != null) {
       places.close();
     }

@@ -236,13 +236,6 @@ final class ShardedEngine extends ForwardingEngine {
   }
 
   @Override
-  public void yieldMemory(long heldByStatements) {
-    for (StorageDatabase engine : shards.engines()) {
-      engine.yieldMemory(heldByStatements);
-    }
-  }
-
-  @Override
   public long rowCount(long tableId) {
     return isAtHome(tableId) ? first.rowCount(tableId) : shards.rowCount(tableId);
   }

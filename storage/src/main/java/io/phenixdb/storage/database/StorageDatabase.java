@@ -680,11 +680,6 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
-  public void yieldMemory(long heldByStatements) {
-    parts.depot().yieldTo(heldByStatements);
-  }
-
-  @Override
   public @Nullable Path directory() {
     return options.directory();
   }

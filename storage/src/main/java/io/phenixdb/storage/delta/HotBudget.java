@@ -46,6 +46,7 @@ public final class HotBudget {
   private volatile Consumer<BooleanSupplier> freeze = due -> {};
   private volatile Runnable freezeSoon = () -> {};
   private volatile Runnable growth = () -> {};
+  private volatile BooleanSupplier pressure = () -> false;
 
   /** A budget of so many bytes. */
   public HotBudget(long limitBytes) {
@@ -92,9 +93,15 @@ public final class HotBudget {
     freezeSoon = hurry;
   }
 
-  /** Tells who shares the memory that others need more of it; called by any thread. */
-  public void onGrowth(Runnable giveWay) {
-    growth = giveWay;
+  /**
+   * Connects it to the memory of the process. Any thread calls both.
+   *
+   * @param report called when the use has grown by a step
+   * @param isShort whether writers must free what they can
+   */
+  public void onGrowth(Runnable report, BooleanSupplier isShort) {
+    growth = report;
+    pressure = isShort;
   }
 
   private void take(long bytes) {
@@ -116,6 +123,9 @@ public final class HotBudget {
    * @throws DatabaseException 53200 when the budget is used up, and stays so after a freeze
    */
   public void reserve(long bytes) {
+    if (isPressed()) {
+      freeze.accept(this::isPressed);
+    }
     long taken = used.addAndGet(bytes);
     if (taken + usedByOthers() <= limitBytes) {
       tell(taken);
@@ -142,6 +152,10 @@ public final class HotBudget {
               + " more are needed; commit in smaller transactions, or give the JVM a larger heap (-Xmx),"
               + " half of which is for new rows");
     }
+  }
+
+  private boolean isPressed() {
+    return freezable.get() >= limitBytes / MIN_FREEZABLE_SHARE && pressure.getAsBoolean();
   }
 
   private List<HotBudget> others() {

@@ -72,12 +72,6 @@ public interface StorageEngine
   /** What the database remembers of what happened to it. */
   EventJournal journal();
 
-  /**
-   * Tells how many bytes of the heap statements hold, so that the cache of blocks gives way to
-   * them.
-   */
-  void yieldMemory(long heldByStatements);
-
   /** Where the database lives, or null when it is in memory. */
   java.nio.file.@Nullable Path directory();
 

@@ -48,9 +48,6 @@ public final class DatabaseGroup implements Databases {
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The block cache of another database takes at most this share of the heap. */
-  private static final int CACHE_SHARE = 16;
-
   private final Database main;
   private final String mainName;
   private final SessionRegistry sessions;
@@ -139,10 +136,8 @@ public final class DatabaseGroup implements Databases {
     StorageOptions own = options.storage();
     HotShare share =
         own.hotMemory().share() instanceof HotShare first ? first.sibling() : new HotShare();
-    OperationOptions operations =
-        OperationOptions.defaults()
-            .withBlockCacheBytes(Runtime.getRuntime().maxMemory() / CACHE_SHARE)
-            .withEncryptionKey(masterKeys());
+    OperationOptions operations = OperationOptions.defaults().withEncryptionKey(masterKeys());
+
     StorageOptions storage =
         new StorageOptions(
             directory,

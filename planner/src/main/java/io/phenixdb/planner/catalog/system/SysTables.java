@@ -152,6 +152,7 @@ final class SysTables {
       placement: goal text, hourly_cost float8, read_millis float8, feasible bool,
         table_name text, tier text, target text, row_count int8, bytes int8
       hardware: name text, value text, effect text
+      memory: consumer text, bytes int8, when_short text
       """;
 
   private SysTables() {}

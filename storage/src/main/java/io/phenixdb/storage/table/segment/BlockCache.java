@@ -7,6 +7,7 @@ import io.phenixdb.storage.runtime.schedule.BulkWork;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -484,5 +485,22 @@ public final class BlockCache {
   public EngineMetrics.CacheUse use(long tableId) {
     TableUse table = tables.get(tableId);
     return table == null ? new EngineMetrics.CacheUse(0, 0) : table.sum();
+  }
+
+  /**
+   * Evicts down to a size and returns what it then holds, unless another thread is changing the
+   * cache.
+   */
+  public OptionalLong tryShrink(long bytes) {
+    if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
+      return OptionalLong.empty();
+    }
+    try {
+      limit = bytes;
+      evict();
+      return OptionalLong.of(usedBytes());
+    } finally {
+      lock.unlock();
+    }
   }
 }

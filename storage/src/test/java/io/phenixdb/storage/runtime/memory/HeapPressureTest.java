@@ -1,9 +1,9 @@
-package io.phenixdb.storage.database;
+package io.phenixdb.storage.runtime.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.database.HeapPressure.Collections;
+import io.phenixdb.storage.runtime.memory.HeapPressure.Collections;
 import org.junit.jupiter.api.Test;
 
 class HeapPressureTest {

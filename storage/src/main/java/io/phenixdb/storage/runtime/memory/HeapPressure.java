@@ -1,4 +1,4 @@
-package io.phenixdb.storage.database;
+package io.phenixdb.storage.runtime.memory;
 
 import com.sun.management.GarbageCollectorMXBean;
 import com.sun.management.GcInfo;

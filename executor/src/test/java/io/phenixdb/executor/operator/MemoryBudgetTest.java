@@ -1,0 +1,48 @@
+package io.phenixdb.executor.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
+import io.phenixdb.storage.runtime.memory.MemoryUse;
+import org.junit.jupiter.api.Test;
+
+/** The statements of several databases share the pool with each other and with new rows. */
+class MemoryBudgetTest {
+  private static final long MIB = 1 << 20;
+  private final MemoryPool pool = new MemoryPool(1_024 * MIB, _ -> 0);
+
+  private MemoryBudget statementOfNewDatabase() {
+    return new MemoryBudget("the database", 512 * MIB, pool).child("the statement", 512 * MIB);
+  }
+
+  @Test
+  void aStatementSpillsAndThenFailsWhileAnotherDatabaseHoldsTheHeap() {
+    try (MemoryBudget second = statementOfNewDatabase()) {
+      try (MemoryBudget first = statementOfNewDatabase()) {
+        first.reserve(500 * MIB);
+        assertFalse(second.tryReserve(300 * MIB));
+        second.reserve(300 * MIB);
+        assertEquals(
+            SqlState.OUT_OF_MEMORY,
+            assertThrows(DatabaseException.class, () -> second.reserve(100 * MIB)).state());
+      }
+      assertTrue(second.tryReserve(100 * MIB));
+    }
+    assertEquals(0, pool.usedBytes(MemoryUse.STATEMENTS));
+  }
+
+  @Test
+  void smallStatementsRunInAFullPool() {
+    try (MemoryPool.Account rows = pool.open(MemoryUse.NEW_ROWS);
+        MemoryBudget statement = statementOfNewDatabase()) {
+      rows.set(900 * MIB);
+      assertTrue(statement.tryReserve(MIB));
+      assertFalse(statement.tryReserve(128 * MIB));
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package io.phenixdb.storage.runtime.memory;
+
+import java.lang.ref.Cleaner;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
+
+/**
+ * Three quarters of the heap, with an account for each consumer. The rest is for unaccounted
+ * objects and for the garbage collector. Thread-safe.
+ *
+ * <p>Pressure is relieved in this order:
+ *
+ * <ol>
+ *   <li>The block caches shrink, the largest first, down to a sixteenth of the heap together.
+ *   <li>Statements spill, and writers wait for a checkpoint ({@link #hasRoom}).
+ *   <li>A statement that cannot spill fails ({@link #isExhausted}).
+ * </ol>
+ *
+ * <p>Consumers report in steps, so the balances lag by a small share of the heap.
+ */
+public final class MemoryPool {
+  private static final Cleaner CLEANER = Cleaner.create();
+
+  /** The heap belongs to the process, whichever databases and servers run in it. */
+  public static final MemoryPool OF_PROCESS =
+      new MemoryPool(Runtime.getRuntime().maxMemory(), new HeapPressure()::othersBytes);
+
+  /** About what the program itself takes. */
+  private static final long PROGRAM_BYTES = 24L << 20;
+
+  private final long heapBytes;
+  private final LongUnaryOperator measuredBeside;
+  private final AtomicLongArray totals = new AtomicLongArray(MemoryUse.values().length);
+  private final Set<Account> caches =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /**
+   * An empty pool.
+   *
+   * @param measuredBeside given the size of the caches, the rest of the live heap if it is known,
+   *     or 0
+   */
+  public MemoryPool(long heapBytes, LongUnaryOperator measuredBeside) {
+    this.heapBytes = heapBytes;
+    this.measuredBeside = measuredBeside;
+  }
+
+  private record Balance(AtomicLongArray totals, MemoryUse use, AtomicLong bytes) {
+    void set(long now) {
+      if (bytes.get() != now) {
+        totals.addAndGet(use.ordinal(), now - bytes.getAndSet(now));
+      }
+    }
+  }
+
+  /** What one consumer holds. An account that becomes unreachable counts no more. */
+  public final class Account implements AutoCloseable {
+    private final Balance balance;
+    private final LongConsumer shrink;
+
+    private Account(MemoryUse use, LongConsumer shrink) {
+      Balance own = new Balance(totals, use, new AtomicLong());
+      this.balance = own;
+      this.shrink = shrink;
+      CLEANER.register(this, () -> own.set(0));
+    }
+
+    /** Reports what the consumer holds now. */
+    public void set(long bytes) {
+      balance.set(bytes);
+    }
+
+    /** What was reported last. */
+    public long bytes() {
+      return balance.bytes().get();
+    }
+
+    @Override
+    public void close() {
+      caches.remove(this);
+      set(0);
+    }
+  }
+
+  /** A new account; the caller closes it. */
+  public Account open(MemoryUse use) {
+    return new Account(use, _ -> {});
+  }
+
+  /**
+   * The same for a block cache.
+   *
+   * @param shrink evicts down to a size and reports the new one; it must not wait for a lock
+   */
+  public Account openCache(LongConsumer shrink) {
+    Account cache = new Account(MemoryUse.BLOCK_CACHE, shrink);
+    caches.add(cache);
+    return cache;
+  }
+
+  /** The size of the pool. */
+  public long limitBytes() {
+    return heapBytes / 4 * 3;
+  }
+
+  /** The sum of the accounts of one kind. */
+  public long usedBytes(MemoryUse use) {
+    return totals.get(use.ordinal());
+  }
+
+  private long unevictableBytes() {
+    long bytes = PROGRAM_BYTES;
+    for (int use = 0; use < totals.length(); use++) {
+      bytes += use == MemoryUse.BLOCK_CACHE.ordinal() ? 0 : totals.get(use);
+    }
+    return bytes;
+  }
+
+  /** Whether so many more bytes fit once the caches have shrunk. */
+  public boolean hasRoom(long bytes) {
+    return unevictableBytes() + bytes <= limitBytes();
+  }
+
+  /** Whether so many more bytes would leave too little of the heap for the process to go on. */
+  public boolean isExhausted(long bytes) {
+    return unevictableBytes() + bytes > heapBytes / 8 * 7;
+  }
+
+  /** New rows count twice, because they are copied on their way into files. */
+  private long roomOfCaches() {
+    long others =
+        Math.max(
+            unevictableBytes() + usedBytes(MemoryUse.NEW_ROWS),
+            measuredBeside.applyAsLong(usedBytes(MemoryUse.BLOCK_CACHE)));
+    return Math.max(limitBytes() - others, heapBytes / 16);
+  }
+
+  /**
+   * The size that a cache may grow to: all that the others leave, or as much as the largest would
+   * keep.
+   */
+  public long limitOf(Account cache) {
+    long room = roomOfCaches();
+    long ofOthers = usedBytes(MemoryUse.BLOCK_CACHE) - cache.bytes();
+    return ofOthers <= room / 2
+        ? room - ofOthers
+        : fairShare(room, each -> each.equals(cache) ? Long.MAX_VALUE : each.bytes());
+  }
+
+  /**
+   * Shrinks the largest caches if the accounts exceed the pool. Consumers call it after they have
+   * grown.
+   */
+  public void evict() {
+    long room = roomOfCaches();
+    if (usedBytes(MemoryUse.BLOCK_CACHE) > room) {
+      long share = fairShare(room, Account::bytes);
+      for (Account cache : List.copyOf(caches)) {
+        if (cache.bytes() > share) {
+          cache.shrink.accept(share);
+        }
+      }
+    }
+  }
+
+  /**
+   * The max-min fair share: caches that want less get all they want, and the others divide the
+   * rest.
+   */
+  private long fairShare(long room, ToLongFunction<Account> demand) {
+    long[] demands = List.copyOf(caches).stream().mapToLong(demand).sorted().toArray();
+    long rest = room;
+    for (int i = 0; i < demands.length; rest -= demands[i++]) {
+      long share = rest / (demands.length - i);
+      if (demands[i] > share) {
+        return share;
+      }
+    }
+    return room;
+  }
+}

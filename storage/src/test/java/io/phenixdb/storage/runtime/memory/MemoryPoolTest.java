@@ -1,0 +1,65 @@
+package io.phenixdb.storage.runtime.memory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The division of a heap of 1,632 MiB, which leaves 1,200 MiB to the accounts. */
+class MemoryPoolTest {
+  private static final long MIB = 1 << 20;
+  private final MemoryPool pool = new MemoryPool(1_632 * MIB, _ -> 0);
+
+  private final class Cache {
+    final MemoryPool.Account account = pool.openCache(this::hold);
+
+    void hold(long bytes) {
+      account.set(bytes);
+    }
+
+    long fill() {
+      hold(pool.limitOf(account));
+      pool.evict();
+      return mebibytes();
+    }
+
+    long mebibytes() {
+      return account.bytes() / MIB;
+    }
+  }
+
+  @Test
+  void idleCachesLeaveTheirRoomToBusyOnesWhichShareItEqually() {
+    List<Cache> idle = Stream.generate(Cache::new).limit(100).toList();
+    idle.forEach(cache -> cache.hold(MIB));
+    Cache first = new Cache();
+    Cache second = new Cache();
+    assertEquals(1_100, first.fill());
+    assertEquals(550, second.fill());
+    assertEquals(550, first.mebibytes());
+    second.account.close();
+    assertEquals(1_100, first.fill());
+    assertEquals(100, idle.stream().mapToLong(Cache::mebibytes).sum());
+  }
+
+  @Test
+  void pressureFirstEvictsThenSpillsThenRefuses() {
+    Cache cache = new Cache();
+    assertEquals(1_200, cache.fill());
+    try (MemoryPool.Account statements = pool.open(MemoryUse.STATEMENTS)) {
+      statements.set(700 * MIB);
+      pool.evict();
+      assertEquals(500, cache.mebibytes());
+      assertTrue(pool.hasRoom(500 * MIB));
+      statements.set(1_200 * MIB);
+      pool.evict();
+      assertEquals(102, cache.mebibytes());
+      assertFalse(pool.hasRoom(1) || pool.isExhausted(204 * MIB));
+      assertTrue(pool.isExhausted(205 * MIB));
+    }
+    assertEquals(1_200, cache.fill());
+  }
+}
