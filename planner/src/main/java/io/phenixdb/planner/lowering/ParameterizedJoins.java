@@ -14,6 +14,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -71,16 +72,17 @@ final class ParameterizedJoins {
     }
     int first = leastRows(join.getRight()) < leastRows(join.getLeft()) ? 1 : 0;
     for (int outer : new int[] {first, 1 - first}) {
-      if (canRestrict(join, outer) && rowByRow(join, outer) instanceof PhysicalPlan plan) {
-        return plan;
-      }
+
       if (AccessPath.of(join.getInput(1 - outer)) != null
           && ordinary.byLookups() instanceof PhysicalPlan lookups) {
-        return lookups;
+        return Objects.requireNonNullElse(rowByRow(join, outer), lookups);
       }
       if (rejections < MAX_REJECTIONS
           && canRestrict(join, outer)
           && parameterized(join, outer) instanceof PhysicalPlan plan) {
+        return plan;
+      }
+      if (rowByRow(join, outer) instanceof PhysicalPlan plan) {
         return plan;
       }
     }
@@ -138,7 +140,7 @@ final class ParameterizedJoins {
 
   /** Null unless a {@link RowByRowJoin} is cheaper than lookups and hashing. */
   private @Nullable PhysicalPlan rowByRow(Join join, int side) {
-    if (!new RowByRowJoin(lowering, join, side).isPossible()) {
+    if (!canRestrict(join, side) || !new RowByRowJoin(lowering, join, side).isPossible()) {
       return null;
     }
     RelNode outer = join.getInput(side);

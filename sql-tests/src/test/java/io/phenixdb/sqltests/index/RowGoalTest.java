@@ -70,6 +70,7 @@ class RowGoalTest {
         "SELECT c.id FROM doc d LEFT JOIN (doc e JOIN chunk c ON c.doc = e.id) ON e.tenant = d.tenant WHERE d.id = 7 ORDER BY 1",
         "SELECT (SELECT id FROM chunk WHERE kind = d.id % 5 ORDER BY id DESC LIMIT 1), (SELECT min(id) FROM chunk WHERE id > d.id) FROM doc d WHERE tenant = 3 ORDER BY id",
         "SELECT id FROM chunk ORDER BY kind DESC, id LIMIT 10",
+        "SELECT d.name FROM doc d RIGHT JOIN chunk c ON d.id = c.doc WHERE c.id BETWEEN 100 AND 140 AND c.id % 2 = 0 AND kind * 0 = 0 ORDER BY c.id",
         "SELECT c.id FROM doc d JOIN chunk c ON c.id BETWEEN d.id AND d.id + 3 WHERE d.id = 7 ORDER BY 1",
         "SELECT d.id, c.id FROM chunk c RIGHT JOIN doc d ON c.id > d.id * 9 AND c.id < d.id * 9 + 3 WHERE d.tenant = 3 ORDER BY 1, 2",
         "SELECT c.id FROM doc d JOIN chunk c ON c.doc = d.id OR c.id = d.tenant WHERE d.id = 7 ORDER BY 1",
