@@ -50,10 +50,7 @@ public final class PerValueEvaluator implements Evaluator {
 
     /** For each result of a condition, 1 if it is true and otherwise 0. */
     long[] truths() {
-      long[] values = ((LongColumn) ofValues).values();
-      return ofValues.mayHaveNulls()
-          ? Columns.computed(DataType.BOOLEAN, values.clone(), ofValues).values()
-          : values;
+      return ((LongColumn) ofValues).values();
     }
 
     /** For each row the position of its result. */
@@ -107,7 +104,11 @@ public final class PerValueEvaluator implements Evaluator {
     ColumnVector[] columns = new ColumnVector[column + 1];
     Arrays.fill(columns, values); // the others are not read
     try {
-      return expression.evaluate(Batch.of(values.size(), columns), context);
+      ColumnVector results = expression.evaluate(Batch.of(values.size(), columns), context);
+      // Filters read the values alone, so a NULL must be 0.
+      return results instanceof LongColumn longs && longs.mayHaveNulls()
+          ? Columns.computed(longs.type(), longs.values().clone(), longs)
+          : results;
     } catch (DatabaseException e) {
       return null;
     }

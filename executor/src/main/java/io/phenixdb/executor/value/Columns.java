@@ -73,8 +73,10 @@ public final class Columns {
 
   /** A column of values that were computed for all rows of another, with its NULLs. */
   public static LongColumn computed(DataType type, long[] values, ColumnVector source) {
-    for (int row = 0; source.mayHaveNulls() && row < source.size(); row++) {
-      values[row] = source.isNull(row) ? 0 : values[row];
+    for (int row = 0;
+        (row = NullBits.next(source.nulls(), row, source.size())) < source.size();
+        row++) {
+      values[row] = 0;
     }
     return new LongColumn(type, values, source.nulls(), source.size());
   }
