@@ -10,16 +10,22 @@ final class ScalarLongKernels implements LongKernels {
   public int between(long[] values, int size, long from, long to, long[] mask) {
     int left = 0;
     for (int start = 0; start < size; start += Long.SIZE) {
-      left += between(values, start, Math.min(size, start + Long.SIZE), from, to, mask);
+      left +=
+          mask[start >> 6] == 0
+              ? 0
+              : between(values, start, Math.min(size, start + Long.SIZE), from, to, mask);
     }
     return left;
   }
 
   /** The rows of one word. */
   static int between(long[] values, int start, int end, long from, long to, long[] mask) {
+    long width = to - from;
     long bits = 0;
     for (int i = start; i < end; i++) {
-      bits |= (values[i] >= from & values[i] <= to ? 1L : 0L) << i;
+      // The carry of an unsigned comparison, without a branch that could not be predicted.
+      long above = values[i] - from;
+      bits |= ((~above | width) & ((above ^ width) | ~(width - above))) >>> 63 << i;
     }
     int word = start >> 6;
     mask[word] &= bits;

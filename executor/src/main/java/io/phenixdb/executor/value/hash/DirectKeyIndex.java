@@ -70,11 +70,17 @@ final class DirectKeyIndex extends KeyIndex {
     for (int first = 0; first < rows; first += Long.SIZE) {
       long present = nulls == null ? -1 : ~nulls[first >> 6];
       int end = Math.min(rows, first + Long.SIZE);
+      // The matches are moved afterwards, so that no step of this loop waits for the one before.
+      long matches = 0;
       for (int row = first; row < end; row++) {
         int id = table[place(values[row] - least, last)];
+        ids[row] = id;
+        matches |= (long) (~id >>> 31) << row;
+      }
+      for (matches &= present; matches != 0; matches &= matches - 1) {
+        int row = first + Long.numberOfTrailingZeros(matches);
         found[count] = row;
-        ids[count] = id;
-        count += ~id >>> 31 & (int) (present >>> row);
+        ids[count++] = ids[row];
       }
     }
     return count;

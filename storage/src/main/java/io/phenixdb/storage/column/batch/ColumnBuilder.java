@@ -87,7 +87,10 @@ public final class ColumnBuilder {
       }
       case ARRAY -> endArray();
     }
-    int row = size - 1;
+    setNull(size - 1);
+  }
+
+  private void setNull(int row) {
     long[] bits = nulls;
     if (bits == null) {
       bits = new long[NullBits.words(Math.max(64, size))];
@@ -185,20 +188,26 @@ public final class ColumnBuilder {
 
   /** Appends all rows of a column of the same layout. */
   public void appendAll(ColumnVector source) {
-    if (source instanceof LongColumn column && !column.mayHaveNulls()) {
-      int needed = Math.addExact(size, column.size());
+    int first = size;
+    int count = source.size();
+    int needed = Math.addExact(size, count);
+    if (source instanceof LongColumn column && layout == Layout.LONG) {
       if (needed > longs.length) {
         longs = Arrays.copyOf(longs, Math.max(needed, size * 2));
       }
-      System.arraycopy(column.values(), 0, longs, size, column.size());
+      System.arraycopy(column.values(), 0, longs, size, count);
       size = needed;
+      for (int row = 0; (row = NullBits.next(source.nulls(), row, count)) < count; row++) {
+        longs[first + row] = 0;
+        setNull(first + row);
+      }
       return;
     }
     if (source instanceof BytesColumn column && column.dictionary() == null) {
       reserveBytes(
           Math.addExact(offsets[size], column.offsets()[column.size()] - column.offsets()[0]));
     }
-    for (int row = 0; row < source.size(); row++) {
+    for (int row = 0; row < count; row++) {
       appendFrom(source, row);
     }
   }
