@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  *   <li>the first executions in the process, whose answers must be equal;
  *   <li>passes that warm up;
  *   <li>the repeated executions, of which each query's median counts;
- *   <li>first executions on a warm server: a change of the schema has discarded all cached plans.
+ *   <li>first executions on a warm server: ANALYZE has discarded all cached plans.
  * </ol>
  *
  * <p>An error, or a query that exceeds the time limit, fails the benchmark.
@@ -139,7 +139,7 @@ public final class QuerySetBenchmark implements Benchmark {
       for (Contender contender : contenders) {
         contender.passes().add(new double[set.queries().size()]);
         if (pass == passes - 1) {
-          execute(contender, List.of("CREATE TABLE changed (id INTEGER)", "DROP TABLE changed"));
+          execute(contender, List.of("ANALYZE"));
         }
       }
       int index = 0;
