@@ -53,7 +53,8 @@ public final class Enrolment implements AutoCloseable {
   private final Credentials credentials;
   private final SSLContext tls;
   private final EnrolmentPort port;
-  private final Scheduler renewal = new Scheduler(() -> {});
+  private volatile Runnable onFailure = () -> {};
+  private final Scheduler renewal = new Scheduler(() -> this.onFailure.run());
   private final List<Map.Entry<String, String>> waitingEvents = new ArrayList<>();
   private @Nullable BiConsumer<String, String> auditTrail;
   private volatile @Nullable Authority authority;
@@ -295,5 +296,10 @@ public final class Enrolment implements AutoCloseable {
     } catch (IOException e) {
       throw failed("close the port of enrolment", e);
     }
+  }
+
+  /** Reports each failed renewal from now on. */
+  public void countFailuresWith(Runnable counter) {
+    onFailure = counter;
   }
 }

@@ -301,6 +301,7 @@ public final class ServerCommand implements Callable<Integer> {
         server.trust(provider);
       }
       if (enrolment != null) {
+        enrolment.countFailuresWith(() -> database.engine().upkeep().countFailure());
         enrolment.auditTo(
             (actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
