@@ -75,14 +75,16 @@ final class ParameterizedJoins {
 
       if (AccessPath.of(join.getInput(1 - outer)) != null
           && ordinary.byLookups() instanceof PhysicalPlan lookups) {
-        return Objects.requireNonNullElse(rowByRow(join, outer), lookups);
+        return isByUniqueKey(lookups)
+            ? lookups
+            : Objects.requireNonNullElse(indexNestedLoop(join, outer), lookups);
       }
       if (rejections < MAX_REJECTIONS
           && canRestrict(join, outer)
           && parameterized(join, outer) instanceof PhysicalPlan plan) {
         return plan;
       }
-      if (rowByRow(join, outer) instanceof PhysicalPlan plan) {
+      if (indexNestedLoop(join, outer) instanceof PhysicalPlan plan) {
         return plan;
       }
     }
@@ -117,6 +119,13 @@ final class ParameterizedJoins {
         name, outer, body, fallback, maxRows, lowering.notes(join));
   }
 
+  /** No other index finds fewer rows than such lookups, so no other plan is tried. */
+  private static boolean isByUniqueKey(PhysicalPlan lookups) {
+    return lookups instanceof PhysicalPlan.Project columns
+        ? isByUniqueKey(columns.input())
+        : lookups instanceof PhysicalPlan.KeyLookupJoin join && join.index() == null;
+  }
+
   private static boolean isQuadratic(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.NestedLoopJoin
         || plan.inputs().stream().anyMatch(ParameterizedJoins::isQuadratic);
@@ -138,9 +147,9 @@ final class ParameterizedJoins {
     };
   }
 
-  /** Null unless a {@link RowByRowJoin} is cheaper than lookups and hashing. */
-  private @Nullable PhysicalPlan rowByRow(Join join, int side) {
-    if (!canRestrict(join, side) || !new RowByRowJoin(lowering, join, side).isPossible()) {
+  /** Null unless an {@link IndexNestedLoopJoin} is cheaper than lookups and hashing. */
+  private @Nullable PhysicalPlan indexNestedLoop(Join join, int side) {
+    if (!canRestrict(join, side) || !new IndexNestedLoopJoin(lowering, join, side).isPossible()) {
       return null;
     }
     RelNode outer = join.getInput(side);
@@ -152,14 +161,15 @@ final class ParameterizedJoins {
     PhysicalPlan fallback = new JoinLowering(lowering, whole).lower();
     PlanCost costs = new PlanCost(lowering.context().statistics());
     double budget = costs.of(fallback) / MIN_GAIN;
-    if (budget < rows * RowByRowJoin.RUN_COST
-        || !(new RowByRowJoin(lowering, whole, side).lower(laterals)
+    if (budget < rows * IndexNestedLoopJoin.RUN_COST
+        || !(new IndexNestedLoopJoin(lowering, whole, side).lower(laterals)
             instanceof PhysicalPlan.Apply body)) {
       return null;
     }
     // Without equal keys, the fallback too compares each row that the index finds.
     double maxRows =
-        budget / (RowByRowJoin.RUN_COST + (isQuadratic(fallback) ? 0 : costs.of(body.right())));
+        budget
+            / (IndexNestedLoopJoin.RUN_COST + (isQuadratic(fallback) ? 0 : costs.of(body.right())));
     if (maxRows < rows) {
       return null;
     }

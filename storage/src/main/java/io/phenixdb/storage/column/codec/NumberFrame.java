@@ -1,7 +1,5 @@
 package io.phenixdb.storage.column.codec;
 
-import java.util.Arrays;
-
 /**
  * The size of a frame-of-reference encoding with exceptions for some numbers. Immutable.
  *
@@ -22,17 +20,10 @@ record NumberFrame(long base, int bits, int exceptions, long bytes) {
     for (int i = 1; i < count; i++) {
       min = Math.min(min, values[i]);
     }
-    // Two histograms, because successive increments of one counter wait for each other.
     int[] byBits = new int[65];
-    int[] ofOdd = new int[65];
-    for (int i = count & 1; i < count; i += 2) {
+    for (int i = 0; i < count; i++) {
       byBits[64 - Long.numberOfLeadingZeros(values[i] - min)]++;
-      ofOdd[64 - Long.numberOfLeadingZeros(values[i + 1] - min)]++;
     }
-    if ((count & 1) != 0) {
-      byBits[64 - Long.numberOfLeadingZeros(values[0] - min)]++;
-    }
-    Arrays.setAll(byBits, bits -> byBits[bits] + ofOdd[bits]);
     int widest = 64;
     while (widest > 0 && byBits[widest] == 0) {
       widest--;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param side the input that has few rows
  */
-record RowByRowJoin(RelLowering lowering, Join join, int side) {
+record IndexNestedLoopJoin(RelLowering lowering, Join join, int side) {
   /** The {@link PlanCost} of starting an index scan. */
   static final double RUN_COST = 3_000;
 
