@@ -84,6 +84,7 @@ public final class TestMariaDb implements AutoCloseable {
                 program.toString(),
                 "--no-defaults",
                 "--datadir=" + directory.resolve("data"),
+                temporaryFolder(directory),
                 "--user=" + System.getProperty("user.name"),
                 "--loose-mysqlx=OFF",
                 "--performance-schema=OFF",
@@ -132,12 +133,18 @@ public final class TestMariaDb implements AutoCloseable {
     Path program = program(name).orElseThrow(() -> new IOException("MariaDB is not installed"));
     List<String> command = new ArrayList<>(List.of(program.toString(), "--no-defaults"));
     command.add("--datadir=" + directory.resolve("data"));
+    command.add(temporaryFolder(directory));
     command.addAll(List.of("--innodb-log-file-size=16M", "--innodb-flush-log-at-trx-commit=0"));
     if (Programs.runAsRoot()) {
       command.add("--user=root");
     }
     command.addAll(List.of(arguments));
     return command;
+  }
+
+  /** A server that starts deletes all temporary tables in this folder, so each needs its own. */
+  private static String temporaryFolder(Path directory) throws IOException {
+    return "--tmpdir=" + Files.createDirectories(directory.resolve("tmp"));
   }
 
   public int port() {
