@@ -28,6 +28,7 @@ import io.phenixdb.benchmarks.remote.RolloutBenchmark;
 import io.phenixdb.benchmarks.remote.ServerBenchmark;
 import io.phenixdb.benchmarks.remote.ShardBalancingBenchmark;
 import io.phenixdb.benchmarks.remote.ShardClusterBenchmark;
+import io.phenixdb.benchmarks.remote.ShardCostBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -168,6 +169,7 @@ public final class BenchmarkSuites {
             "commits across shards, online moves, and vector search in the nearest shards",
             List.of(
                 new ShardsBenchmark(),
+                new ShardCostBenchmark(),
                 new ShardClusterBenchmark(),
                 new ShardBalancingBenchmark(),
                 new SimilarityShardsBenchmark())),

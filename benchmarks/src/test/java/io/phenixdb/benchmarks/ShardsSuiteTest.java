@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.phenixdb.benchmarks.remote.ShardCostBenchmark;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,6 @@ class ShardsSuiteTest {
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();
-    assertEquals(46, run.measurements().size());
+    assertEquals(ShardCostBenchmark.canRun() ? 71 : 46, run.measurements().size());
   }
 }

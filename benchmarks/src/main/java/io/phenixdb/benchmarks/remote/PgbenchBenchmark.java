@@ -5,12 +5,9 @@ import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class PgbenchBenchmark implements Benchmark {
   private static final int TURNS = 5;
   private static final int SECONDS = 4;
-  private static final Pattern SPEED = Pattern.compile("(?m)^tps = ([0-9.]+)");
 
   /** A load, as options tell it. */
   private record Load(String name, String... options) {}
@@ -41,7 +37,7 @@ public final class PgbenchBenchmark implements Benchmark {
 
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
-    if (PostgresServer.program("pgbench") == null) {
+    if (!Pgbench.isInstalled()) {
       bench.say("pgbench is left out: PostgreSQL is not installed");
       return List.of();
     }
@@ -49,7 +45,7 @@ public final class PgbenchBenchmark implements Benchmark {
         DatabaseServer peer = bench.peers() ? PostgresServer.start() : null) {
       boolean quick = bench.scale().isQuick();
       for (DatabaseServer server : servers(own, peer)) {
-        run(server, "-i", "-q", "-s", quick ? "1" : "10");
+        var _ = Pgbench.run(server, List.of("-i", "-q", "-s", quick ? "1" : "10"));
       }
       List<Measurement> measurements = new ArrayList<>();
       for (Load load : quick ? LOADS.subList(0, 1) : LOADS) {
@@ -100,27 +96,6 @@ public final class PgbenchBenchmark implements Benchmark {
       throws IOException, InterruptedException {
     List<String> options = new ArrayList<>(List.of(load.options()));
     options.addAll(List.of("-n", "-T", Integer.toString(seconds)));
-    String said = run(server, options.toArray(String[]::new));
-    Matcher speed = SPEED.matcher(said);
-    if (!speed.find()) {
-      throw new IOException("pgbench told no speed: " + said);
-    }
-    return Double.parseDouble(speed.group(1));
-  }
-
-  private static String run(DatabaseServer server, String... options)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(PostgresServer.program("pgbench")));
-    command.addAll(List.of("-h", "127.0.0.1", "-p", Integer.toString(server.port())));
-    command.addAll(List.of("-U", "postgres"));
-    command.addAll(List.of(options));
-    command.add(server.database());
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException("pgbench failed: " + said);
-    }
-    return said;
+    return Pgbench.run(server, options).transactionsPerSecond();
   }
 }

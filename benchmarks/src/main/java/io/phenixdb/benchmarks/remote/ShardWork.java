@@ -1,0 +1,159 @@
+package io.phenixdb.benchmarks.remote;
+
+import io.phenixdb.benchmarks.measure.Goal;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.postgresql.PGConnection;
+
+/** The tables and clients of {@link ShardCostBenchmark} on one server. Confined to one thread. */
+final class ShardWork implements AutoCloseable {
+  private static final int CLIENTS = 32;
+  private static final int COPIED_ROWS = 50_000;
+
+  /** A kind of transaction, and how many times one node's CPU time a cluster may take for it. */
+  enum Kind {
+    SELECT(
+        "select by key",
+        3,
+        """
+        \\set a random(1, :accounts)
+        SELECT balance FROM account WHERE id = :a;
+        """),
+    UPDATE(
+        "update by key",
+        6,
+        """
+        \\set a random(1, :accounts)
+        UPDATE account SET visits = visits + 1 WHERE id = :a;
+        """),
+    TRANSFER(
+        "transfer",
+        10,
+        """
+        \\set x random(1, :accounts)
+        \\set y random(1, :accounts)
+        \\set a least(:x, :y)
+        \\set b greatest(:x, :y)
+        BEGIN;
+        UPDATE account SET balance = balance - 1 WHERE id = :a;
+        UPDATE account SET balance = balance + 1 WHERE id = :b;
+        COMMIT;
+        """),
+    INSERT(
+        "insert with a second unique key",
+        10,
+        """
+        \\set a random(1, 4000000000000000000)
+        \\set b random(1, 4000000000000000000)
+        INSERT INTO member VALUES (:a, :b);
+        """),
+    COPY("COPY of 1,000 rows", 4, "");
+
+    final String title;
+    final Goal goal;
+    private final String script;
+
+    Kind(String title, int times, String script) {
+      this.title = title;
+      this.goal = Goal.atMost(times);
+      this.script = script;
+    }
+  }
+
+  private final DatabaseServer server;
+  private final Connection connection;
+  private final Path folder;
+  private final int accounts;
+  private final Map<Kind, Long> done = new EnumMap<>(Kind.class);
+  private long copiedRows;
+
+  /** Creates the tables, which are distributed unless {@code shards} is 0. */
+  ShardWork(DatabaseServer server, Path folder, int shards, int accounts) throws SQLException {
+    this.server = server;
+    this.folder = folder;
+    this.accounts = accounts;
+    this.connection = DriverManager.getConnection(server.url());
+    String distributed = shards == 0 ? "" : " DISTRIBUTED BY (id)";
+    try (Statement statement = connection.createStatement()) {
+      for (String table :
+          List.of(
+              "account (id INT PRIMARY KEY, balance BIGINT, visits BIGINT)",
+              "member (id BIGINT PRIMARY KEY, card BIGINT UNIQUE)",
+              "event (id BIGINT PRIMARY KEY, account INT, note TEXT)")) {
+        statement.execute("CREATE TABLE " + table + distributed);
+      }
+      statement.execute(
+          "INSERT INTO account SELECT x, 0, 0 FROM generate_series(1, " + accounts + ") g (x)");
+    }
+  }
+
+  /** Runs transactions of one kind for some time, and returns their number. */
+  long run(Kind kind, int seconds) throws IOException, SQLException, InterruptedException {
+    long count = kind == Kind.COPY ? copy(seconds) : pgbench(kind, seconds);
+    done.merge(kind, count, Long::sum);
+    return count;
+  }
+
+  private long pgbench(Kind kind, int seconds) throws IOException, InterruptedException {
+    Path script = Files.writeString(folder.resolve(kind + ".sql"), kind.script);
+    List<String> options =
+        List.of(
+            "--no-vacuum",
+            "--protocol=prepared",
+            "--client=" + CLIENTS,
+            "--time=" + seconds,
+            "--define=accounts=" + accounts,
+            "--file=" + script);
+    return Pgbench.run(server, options).transactions();
+  }
+
+  /** Returns the thousands of rows. */
+  private long copy(int seconds) throws IOException, SQLException {
+    long first = copiedRows;
+    long end = System.nanoTime() + seconds * 1_000_000_000L;
+    while (System.nanoTime() - end < 0) {
+      StringBuilder rows = new StringBuilder();
+      for (int row = 0; row < COPIED_ROWS; row++, copiedRows++) {
+        rows.append(copiedRows).append('\t').append(copiedRows % accounts);
+        rows.append("\tnote ").append(copiedRows * 7_919 % 100_003).append('\n');
+      }
+      connection
+          .unwrap(PGConnection.class)
+          .getCopyAPI()
+          .copyIn("COPY event FROM STDIN", new StringReader(rows.toString()));
+    }
+    return (copiedRows - first) / 1_000;
+  }
+
+  /** Fails unless each transaction so far was applied once. */
+  void verify() throws SQLException {
+    require("SELECT SUM(balance) FROM account", 0);
+    require("SELECT SUM(visits) FROM account", done.getOrDefault(Kind.UPDATE, 0L));
+    require("SELECT COUNT(DISTINCT card) FROM member", done.getOrDefault(Kind.INSERT, 0L));
+    require("SELECT COUNT(*) FROM event", copiedRows);
+  }
+
+  private void require(String query, long expected) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      if (!rows.next() || rows.getLong(1) != expected) {
+        throw new IllegalStateException(query + " gives " + rows.getLong(1) + ", not " + expected);
+      }
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}
