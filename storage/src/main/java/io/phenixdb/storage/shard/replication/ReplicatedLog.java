@@ -55,6 +55,14 @@ public final class ReplicatedLog implements CommitLog {
   /** Handed to the shared log, in this order, and not yet seen in it. */
   private final Deque<Proposal> proposed = new ArrayDeque<>();
 
+  private final GroupCommitDelay delay = new GroupCommitDelay();
+
+  /** The proposals of writers since the present entry was begun. */
+  private int writers;
+
+  /** Whether the queue has a record that must not wait for more writers. */
+  private boolean urgent;
+
   private volatile long term;
 
   /** Whether it is the Raft leader; it is {@code leading} once all earlier entries are applied. */
@@ -129,15 +137,16 @@ public final class ReplicatedLog implements CommitLog {
   /**
    * Appends a record that is not for the machine's own log; 40001 unless it is elected.
    *
-   * @param urgent false to wait briefly for other records, with which it can share an entry
+   * @param isUrgent false to wait briefly for other records, with which it can share an entry
    */
-  CompletableFuture<?> control(LogRecord content, boolean urgent) {
+  CompletableFuture<?> control(LogRecord content, boolean isUrgent) {
     Proposal proposal;
     synchronized (lock) {
       proposal = new Proposal(term, List.of(content).iterator(), new CompletableFuture<>());
       if (elected && !closed) {
         queue.add(proposal);
-        if (urgent) {
+        if (isUrgent) {
+          urgent = true;
           lock.notifyAll();
         } else {
           shortly.execute(() -> wakeProposerFor(proposal));
@@ -176,7 +185,9 @@ public final class ReplicatedLog implements CommitLog {
     synchronized (lock) {
       if (leading && !closed) {
         queue.add(new Proposal(term, records, future));
-        lock.notifyAll();
+        if (++writers == 1 || delay.isComplete(writers)) {
+          lock.notifyAll();
+        }
         return future;
       }
     }
@@ -218,25 +229,63 @@ public final class ReplicatedLog implements CommitLog {
         new EntryWriter(
             shared.maxEntryBytes() - sealing.extraBytes(),
             entry -> shared.append(sealing.seal(entry)).join());
-    Proposal next = take(true);
-    while (next != null) {
-      long begun = next.term();
+    while (awaitGroup() instanceof Integer carried) {
+      long start = System.nanoTime();
+      proposeQueued(out);
+      synchronized (lock) {
+        delay.replicated(carried + writers, start, System.nanoTime());
+      }
+    }
+  }
+
+  /** Waits until an entry is due, and returns the number of its writers; null after the closing. */
+  private @Nullable Integer awaitGroup() {
+    synchronized (lock) {
       try {
-        out.begin(begun);
-        while (next != null && next.term() == begun) {
-          Proposal writing = next;
-          next = null; // Should this fail, its records are used up.
-          write(writing, out);
-          next = out.isFilling() ? null : take(false);
+        while (!closed) {
+          long nanos = urgent ? 0 : delay.remainingNanos(writers, System.nanoTime());
+          if (queue.isEmpty()) {
+            lock.wait();
+          } else if (nanos > 0) {
+            TimeUnit.NANOSECONDS.timedWait(lock, nanos);
+          } else {
+            int carried = writers;
+            writers = 0;
+            urgent = false;
+            return carried;
+          }
         }
-        out.flush();
-      } catch (CompletionException e) {
-        // Open whether it will be in the log: that is decided before anybody leads again.
-        endTerm(begun);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
-      if (next == null) {
-        next = take(true);
+      return null;
+    }
+  }
+
+  /** Replicates proposals of one term from the head of the queue, until an entry is half full. */
+  private void proposeQueued(EntryWriter out) {
+    if (!(take(null) instanceof Proposal first)) {
+      return;
+    }
+    try {
+      out.begin(first.term());
+      for (Proposal next = first; next != null; next = take(first.term())) {
+        write(next, out);
+        if (out.isFilling()) {
+          hurry();
+          break;
+        }
       }
+      out.flush();
+    } catch (CompletionException e) {
+      // Open whether it will be in the log: that is decided before anybody leads again.
+      endTerm(first.term());
+    }
+  }
+
+  private void hurry() {
+    synchronized (lock) {
+      urgent = true;
     }
   }
 
@@ -270,16 +319,12 @@ public final class ReplicatedLog implements CommitLog {
             cause);
   }
 
-  private @Nullable Proposal take(boolean wait) {
+  /** The head of the queue if it was proposed in a term, or in any for null. */
+  private @Nullable Proposal take(@Nullable Long inTerm) {
     synchronized (lock) {
-      while (wait && queue.isEmpty() && !closed) {
-        try {
-          lock.wait();
-        } catch (InterruptedException e) {
-          return null;
-        }
-      }
-      Proposal next = closed ? null : queue.poll();
+      Proposal head = queue.peek();
+      Proposal next =
+          closed || head == null || (inTerm != null && head.term() != inTerm) ? null : queue.poll();
       if (next != null) {
         proposed.add(next);
       }
