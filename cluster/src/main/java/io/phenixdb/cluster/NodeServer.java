@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -22,6 +23,9 @@ import org.apache.ratis.security.TlsConf;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -71,6 +75,7 @@ final class NodeServer implements AutoCloseable {
                 .keepAliveTime(SILENCE.getDuration(), SILENCE.getUnit())
                 .keepAliveTimeout(SILENCE.getDuration(), SILENCE.getUnit())
                 .addService(service.definition())
+                .callExecutor(new CallExecutors())
                 .intercept(gate));
     this.server =
         RaftServer.newBuilder()
@@ -80,6 +85,13 @@ final class NodeServer implements AutoCloseable {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(group -> machineOf())
             .build();
+  }
+
+  private static final class CallExecutors implements ServerCallExecutorSupplier {
+    @Override
+    public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+      return NodeService.executorOf(call.getMethodDescriptor());
+    }
   }
 
   /** How a node shows who it is; null without TLS. */

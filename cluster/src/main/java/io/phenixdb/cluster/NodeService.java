@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -219,6 +220,14 @@ final class NodeService {
     channel.sendTo(to);
     channel.receiveWith(known.apply(channel));
     return channel;
+  }
+
+  /**
+   * Who runs the callbacks of a call; null for gRPC's pool. The receivers of {@link #SERVICE} never
+   * wait, so the network thread calls them, which saves a context switch for each message.
+   */
+  static @Nullable Executor executorOf(MethodDescriptor<?, ?> method) {
+    return method.getFullMethodName().equals(SERVICE.getFullMethodName()) ? Runnable::run : null;
   }
 
   /** Tells a node that it has been removed. */

@@ -168,8 +168,8 @@ final class PeerClient implements AutoCloseable {
   /** Connects a channel that has a receiver. */
   void connect(StreamChannel opened, MethodDescriptor<byte[], byte[]> method) {
     reconnect();
-    opened.sendTo(
-        ClientCalls.asyncBidiStreamingCall(channel.newCall(method, CallOptions.DEFAULT), opened));
+    CallOptions options = CallOptions.DEFAULT.withExecutor(NodeService.executorOf(method));
+    opened.sendTo(ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), opened));
   }
 
   /** Connects again at once if the last attempt has failed. */

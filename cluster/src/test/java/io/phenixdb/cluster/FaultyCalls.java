@@ -11,13 +11,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * Injects faults into the calls that one node makes to others. Raft is not affected. Thread-safe.
  */
 final class FaultyCalls {
   private final Set<NodeChannel> channels = ConcurrentHashMap.newKeySet();
-  private final ThreadLocal<Runnable> beforeMessage = ThreadLocal.withInitial(() -> () -> {});
+
+  /** Runs before each message of a thread, and tells whether to send it. */
+  private final ThreadLocal<BooleanSupplier> beforeMessage =
+      ThreadLocal.withInitial(() -> () -> true);
+
   private volatile boolean cut;
 
   /** The log with which the node must be opened. */
@@ -54,10 +59,10 @@ final class FaultyCalls {
     return new NodeChannel() {
       @Override
       public void send(byte[] message) {
-        beforeMessage.get().run();
+        boolean passes = beforeMessage.get().getAsBoolean();
         if (cut) {
           close();
-        } else {
+        } else if (passes) {
           channel.send(message);
         }
       }
@@ -82,7 +87,23 @@ final class FaultyCalls {
       if (left.decrementAndGet() == 0) {
         fault.run();
       }
+      return true;
     });
+  }
+
+  /** Loses this thread's next messages from the n-th on, counted from 1. */
+  void dropFromMessage(int number) {
+    AtomicInteger left = new AtomicInteger(number);
+    beforeMessage.set(() -> left.decrementAndGet() > 0);
+  }
+
+  /** The number of messages that this thread sends during some work. */
+  int count(Runnable work) {
+    AtomicInteger sent = new AtomicInteger();
+    beforeMessage.set(() -> sent.incrementAndGet() > 0);
+    work.run();
+    beforeMessage.remove();
+    return sent.get();
   }
 
   /** Ends all calls, and lets no new ones through. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class ShardCommitFaultsTest extends ShardedClusterFixture {
-  /** Shard 1 locks, shard 2 locks and logs, shard 1 logs, and both commit. */
+  /** Shard 1 votes, shard 2 votes and logs, shard 1 logs, and both commit. */
   private static final int MESSAGES = 5;
 
   private long from;

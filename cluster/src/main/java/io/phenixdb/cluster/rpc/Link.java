@@ -63,6 +63,7 @@ final class Link implements NodeChannel.Receiver {
   private final AtomicInteger silentBeats = new AtomicInteger();
   private volatile @Nullable NodeChannel channel;
   private volatile @Nullable String endReason;
+  private volatile int peerRevision;
 
   /**
    * A link that must be connected before it is used; {@code peer} names the other side in errors.
@@ -84,6 +85,17 @@ final class Link implements NodeChannel.Receiver {
   /** Whether the other node has missed a heartbeat. */
   boolean isSilent() {
     return silentBeats.get() > 2;
+  }
+
+  /** The protocol revision of the other node; 0 until it has sent a call or a reply. */
+  int peerRevision() {
+    return peerRevision;
+  }
+
+  void setPeerRevision(int revision) {
+    if (peerRevision != revision) {
+      peerRevision = revision;
+    }
   }
 
   boolean hasEnded() {

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Mailbox {
-  private static final long POLL_MILLIS = 250;
+  private static final long POLL_MILLIS = 100;
 
   private final Link link;
   private final long id;
@@ -31,6 +32,10 @@ final class Mailbox {
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile @Nullable DatabaseException endCause;
   private volatile boolean closedByPeer;
+  private volatile Runnable whileWaiting = () -> {};
+
+  /** Starts a reader at the next message or at the end; null while there is one. */
+  private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
 
   /** The service that the first message asks for; null afterwards. */
   private volatile @Nullable String unopened;
@@ -66,7 +71,35 @@ final class Mailbox {
   }
 
   void deliver(ByteReader frames) {
-    inbox.add(Optional.of(frames));
+    enqueue(Optional.of(frames));
+  }
+
+  private void enqueue(Optional<ByteReader> message) {
+    inbox.add(message);
+    wake();
+  }
+
+  private void wake() {
+    if (wakeUp.getAndSet(null) instanceof Runnable reader) {
+      reader.run();
+    }
+  }
+
+  /** Whether {@link #take} would return at once. */
+  boolean isReady() {
+    return !inbox.isEmpty() || hasEnded();
+  }
+
+  /** Runs an action once, as soon as the mailbox is ready. The action must not wait. */
+  void whenReady(Runnable action) {
+    wakeUp.set(action);
+    if (isReady()) {
+      wake();
+    }
+  }
+
+  void whileWaiting(Runnable check) {
+    whileWaiting = check;
   }
 
   /**
@@ -81,6 +114,7 @@ final class Mailbox {
           if (inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS) instanceof Optional<ByteReader> next) {
             return next.orElse(null);
           }
+          whileWaiting.run();
           if (link.isSilent()) {
             RemoteWait.check(); // Ends the conversation, which a node that responds is spared.
           }
@@ -98,20 +132,21 @@ final class Mailbox {
 
   /** Tells the other side when a future completes. */
   void forward(long signal, CompletableFuture<?> future) {
+    var unused = future.whenComplete((_, failure) -> signal(signal, failure));
+  }
+
+  private void signal(long signal, @Nullable Throwable failure) {
     if (unopened != null) {
-      send(
-          new ByteWriter(
-              0)); // The other side drops the signals of conversations that it does not know.
+      // The other side drops the signals of conversations that it does not know.
+      send(new ByteWriter(0));
     }
-    var unused =
-        future.whenComplete((_, failure) ->
-            link.send(
-                Link.Kind.SIGNAL,
-                id,
-                out -> {
-                  out.putVarLong(signal);
-                  link.writeError(failure, out);
-                }));
+    link.send(
+        Link.Kind.SIGNAL,
+        id,
+        out -> {
+          out.putVarLong(signal);
+          link.writeError(failure, out);
+        });
   }
 
   /** The future that the other side forwards. It fails if the conversation ends first. */
@@ -171,7 +206,7 @@ final class Mailbox {
       endCause = cause;
       ended.set(true);
       link.forget(id);
-      inbox.add(Optional.empty());
+      enqueue(Optional.empty());
       signals.values().forEach(future -> future.completeExceptionally(failure()));
     }
   }

@@ -30,6 +30,10 @@ final class ObjectTable {
     exported.put(id, value);
   }
 
+  boolean has(long id) {
+    return exported.containsKey(id);
+  }
+
   boolean hasFailed(long id) {
     return exported.get(id) instanceof RemoteError;
   }

@@ -18,7 +18,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One call stack that spans two nodes. While a side waits for a reply, its thread runs the other
- * side's callbacks, so the objects of both stay confined to one thread. Thread-safe.
+ * side's callbacks, so the objects of both are used by one thread at a time. The answering side has
+ * a thread only while it has calls. Thread-safe.
  *
  * <p>A method's return type decides how it is called:
  *
@@ -57,6 +60,7 @@ public final class RpcConversation implements Conversation {
   private ByteWriter queued = new ByteWriter(0);
   private Supplier<? extends Catalog> catalog = () -> Link.NO_CATALOG;
   private LongSupplier status = () -> 0;
+  private BooleanSupplier keepsThread = () -> false;
   private volatile long peerStatus;
 
   /** The opener's ids of objects and signals are odd, and the other side's are even. */
@@ -84,12 +88,22 @@ public final class RpcConversation implements Conversation {
 
   @Override
   public long peerStatus() {
-    return peerStatus & ((1L << REVISION_SHIFT) - 1);
+    return peerStatus;
   }
 
   @Override
   public int peerRevision() {
-    return (int) (peerStatus >>> REVISION_SHIFT);
+    return mailbox.link().peerRevision();
+  }
+
+  @Override
+  public void keepThreadWhile(BooleanSupplier condition) {
+    keepsThread = condition;
+  }
+
+  @Override
+  public void whileWaiting(Runnable check) {
+    mailbox.whileWaiting(check);
   }
 
   private boolean peerHas(Method method) {
@@ -124,21 +138,43 @@ public final class RpcConversation implements Conversation {
     }
   }
 
-  /** Answers calls on this thread until the conversation ends. */
-  void serve(Object root) {
+  /** Answers the calls of a root object until the conversation ends. */
+  void serve(Supplier<?> root, Executor threads) {
+    mailbox.whenReady(() -> threads.execute(() -> answerArrived(root, threads)));
+  }
+
+  private void answerArrived(Supplier<?> root, Executor threads) {
+    boolean isOver = true;
     lock.lock();
     try {
-      objects.export(ROOT, root);
-      if (answerUntilReply() != null) {
-        throw new DatabaseException(
-            SqlState.PROTOCOL_VIOLATION, "a node has sent a reply without a request");
+      if (!objects.has(ROOT)) {
+        objects.export(ROOT, root.get());
       }
+      isOver = !answerUntilIdle();
     } catch (RuntimeException | Error e) {
       mailbox.close(RemoteError.of(e).exception());
     } finally {
-      objects.releaseAll();
+      if (isOver) {
+        objects.releaseAll();
+      }
       lock.unlock();
     }
+    if (!isOver) {
+      serve(root, threads);
+    }
+  }
+
+  /** Returns false when the conversation has ended. */
+  private boolean answerUntilIdle() {
+    while (mailbox.isReady() || keepsThread.getAsBoolean()) {
+      if (!(mailbox.take() instanceof ByteReader message)) {
+        return false;
+      } else if (readFrames(message) != null) {
+        throw new DatabaseException(
+            SqlState.PROTOCOL_VIOLATION, "a node has sent a reply without a request");
+      }
+    }
+    return true;
   }
 
   private Object proxy(Class<?> type, long id) {
@@ -264,22 +300,34 @@ public final class RpcConversation implements Conversation {
   /** Runs the other side's calls until its reply arrives; null when the conversation ends first. */
   private @Nullable Reply answerUntilReply() {
     try {
-      while (mailbox.take() instanceof ByteReader in) {
-        while (in.remaining() > 0) {
-          int kind = in.getByte();
-          switch (kind) {
-            case STATUS -> peerStatus = in.getVarLong();
-            case RELEASE -> objects.release(in.getVarLong());
-            case CALL -> answer(in);
-            case RETURN, FAILURE -> {
-              return new Reply(kind == FAILURE, in);
-            }
-            default -> throw in.corrupt("a frame of the unknown kind " + kind);
-          }
+      while (mailbox.take() instanceof ByteReader message) {
+        if (readFrames(message) instanceof Reply reply) {
+          return reply;
         }
       }
     } catch (RuntimeException | Error e) {
       mailbox.close(RemoteError.of(e).exception());
+    }
+    return null;
+  }
+
+  /** Runs the calls of a message, and returns the reply that it ends with, if any. */
+  private @Nullable Reply readFrames(ByteReader in) {
+    while (in.remaining() > 0) {
+      int kind = in.getByte();
+      switch (kind) {
+        case STATUS -> {
+          long packed = in.getVarLong();
+          peerStatus = packed & ((1L << REVISION_SHIFT) - 1);
+          mailbox.link().setPeerRevision((int) (packed >>> REVISION_SHIFT));
+        }
+        case RELEASE -> objects.release(in.getVarLong());
+        case CALL -> answer(in);
+        case RETURN, FAILURE -> {
+          return new Reply(kind == FAILURE, in);
+        }
+        default -> throw in.corrupt("a frame of the unknown kind " + kind);
+      }
     }
     return null;
   }

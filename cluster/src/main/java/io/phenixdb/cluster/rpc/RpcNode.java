@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Opens conversations with other nodes, and answers theirs with one thread each. Thread-safe. */
+/** Opens conversations with other nodes, and answers theirs. Thread-safe. */
 public final class RpcNode implements NodeCalls {
 
   private static final String CHANNEL = "rpc";
@@ -82,12 +82,17 @@ public final class RpcNode implements NodeCalls {
     }
   }
 
+  @Override
+  public int revisionOf(String node) {
+    return outgoing.get(node) instanceof Link link && !link.hasEnded() ? link.peerRevision() : 0;
+  }
+
   void serve(String service, RpcConversation conversation) {
     Function<Conversation, ?> factory = services.get(service);
     if (factory == null || closed) {
       throw new IllegalStateException("the service " + service + " is not available");
     }
-    threads.execute(() -> conversation.serve(factory.apply(conversation)));
+    conversation.serve(() -> factory.apply(conversation), threads);
   }
 
   @Override

@@ -35,6 +35,7 @@ import io.phenixdb.executor.operator.join.AsofFilter;
 import io.phenixdb.executor.operator.join.AsofJoinOperator;
 import io.phenixdb.executor.operator.join.HashJoinOperator;
 import io.phenixdb.executor.operator.join.KeyLookupJoinOperator;
+import io.phenixdb.executor.operator.modify.RoutedModification;
 import io.phenixdb.executor.operator.program.ApplyOperator;
 import io.phenixdb.executor.operator.program.TableFunctionOperator;
 import io.phenixdb.executor.operator.scan.KeyLookupOperator;
@@ -44,11 +45,13 @@ import io.phenixdb.executor.operator.search.RecentFilters;
 import io.phenixdb.executor.operator.search.RowFinder;
 import io.phenixdb.executor.operator.search.SearchFilter;
 import io.phenixdb.executor.operator.shard.ShardGatherOperator;
+import io.phenixdb.executor.operator.shard.ShardModification;
 import io.phenixdb.executor.operator.sort.SortOperator;
 import io.phenixdb.executor.operator.text.TextSearchOperator;
 import io.phenixdb.executor.operator.vector.VectorSearchOperator;
 import io.phenixdb.executor.operator.window.WindowOperator;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
@@ -143,6 +146,19 @@ public final class PlanCompiler implements PlanRunner {
   public CompiledModification compile(ModifyPlan plan) {
     PlanCompiler compiler = within(plan);
     return new ModificationCompiler(compiler, compiler.expressions).compile(plan);
+  }
+
+  @Override
+  public CompiledModification compile(PlannedStatement.Modification statement) {
+    CompiledModification atCoordinator = compile(statement.plan());
+    if (!(statement.inShard() instanceof ShardGather gather)) {
+      return atCoordinator;
+    }
+    CompiledModification fragment =
+        new PlanCompiler(null, recentFilters, foreignServers).compile((ModifyPlan) gather.input());
+    return new RoutedModification(
+        atCoordinator,
+        new ShardModification(gather, fragment, within(statement.plan()).expressions::compile));
   }
 
   /** The operator of a plan, measured when the execution has a profile. */

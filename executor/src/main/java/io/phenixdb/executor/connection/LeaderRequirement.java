@@ -59,6 +59,11 @@ final class LeaderRequirement {
     }
   }
 
+  /** Whether the session has temporary objects or advisory locks. */
+  boolean hasState() {
+    return hasState.getAsBoolean();
+  }
+
   boolean hasLostState() {
     if (term != 0 && hasState.getAsBoolean() && engine.leaderTerm() != term) {
       lost = true;

@@ -6,6 +6,7 @@ import io.phenixdb.executor.connection.PreparedPlan.ModificationBody;
 import io.phenixdb.executor.connection.PreparedPlan.QueryBody;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Caller;
@@ -202,11 +203,11 @@ final class StatementExecutor {
         }
         case ModificationBody modification -> {
           CompiledModification change = modification.modification();
+          ExecutionContext context =
+              statement.context(parameters, statement.profile(change.plan(), plan.corrections()));
+          boolean isLast = isLastBeforeCommit(statement, modification);
           ModifyResult result =
-              statement.cancellable(() ->
-                  change.run(
-                      statement.context(
-                          parameters, statement.profile(change.plan(), plan.corrections()))));
+              statement.cancellable(() -> isLast ? change.runLast(context) : change.run(context));
           statement.addRows(Math.max(0, result.updateCount()));
           statement.succeeded(turn);
           yield new StoredResult(
@@ -235,6 +236,11 @@ final class StatementExecutor {
     } catch (RuntimeException | Error failure) {
       throw statement.failed(failure);
     }
+  }
+
+  /** Routines may defer triggers, and a session's state must be confirmed before a commit. */
+  private boolean isLastBeforeCommit(RunningStatement statement, ModificationBody body) {
+    return statement.unit().commits() && !body.routines() && !session.gate().leader().hasState();
   }
 
   /** What a caller grants a statement: rows and time, 0 for no limit. */

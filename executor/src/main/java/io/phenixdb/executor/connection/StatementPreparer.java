@@ -370,7 +370,7 @@ final class StatementPreparer {
       case PlannedStatement.Query query ->
           new PreparedPlan.QueryBody(services.runner().compile(query.plan()));
       case PlannedStatement.Modification modification ->
-          new PreparedPlan.ModificationBody(services.runner().compile(modification.plan()));
+          new PreparedPlan.ModificationBody(services.runner().compile(modification));
       case PlannedStatement.Explain explain -> new PreparedPlan.ExplainBody(explain);
       case Command command ->
           new PreparedPlan.CommandBody(command, services.commands().placement(command));

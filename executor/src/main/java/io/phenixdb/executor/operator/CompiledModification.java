@@ -19,6 +19,22 @@ public interface CompiledModification {
   ModifyResult run(ExecutionContext context);
 
   /**
+   * As {@link #run}, when the transaction commits right afterwards. A write on another node may
+   * then take the commit with it.
+   */
+  default ModifyResult runLast(ExecutionContext context) {
+    return run(context);
+  }
+
+  /**
+   * Makes the changes of a statement without triggers on one shard. The coordinator completes the
+   * statement, and undoes it if it fails.
+   */
+  default ModifyResult runInShard(ExecutionContext context, WriteCounts counts) {
+    throw new UnsupportedOperationException("not a modification of one table");
+  }
+
+  /**
    * Whether {@link #runAll} may be called: the modification inserts one row an execution, into a
    * table without triggers.
    */

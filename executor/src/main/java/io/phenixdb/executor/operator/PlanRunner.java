@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
@@ -27,6 +28,9 @@ public interface PlanRunner {
 
   /** Compiles a modification. */
   CompiledModification compile(ModifyPlan plan);
+
+  /** Compiles a statement, which runs as a whole in a shard where it can. */
+  CompiledModification compile(PlannedStatement.Modification statement);
 
   /** Compiles what follows from a referential action: a function of rows of the table. */
   BiFunction<Batch, ExecutionContext, Batch> compile(TableDefinition table, ReferentialUpdate plan);

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.Catalog;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -27,8 +28,14 @@ public interface Conversation extends AutoCloseable {
   /** The status that the other side reported last, or 0. */
   long peerStatus();
 
-  /** The revision of the other side. It counts as 0 until that has sent a call or reply. */
+  /** The revision of the other side. It counts as 0 until its node has sent a call or reply. */
   int peerRevision();
+
+  /** Keeps the answering thread between calls while a condition holds, as for a lock. */
+  void keepThreadWhile(BooleanSupplier condition);
+
+  /** Has the calling side run a check several times a second while it waits for a reply. */
+  void whileWaiting(Runnable check);
 
   /** Whether calls fail, because it was closed or the connection was lost. */
   boolean hasEnded();

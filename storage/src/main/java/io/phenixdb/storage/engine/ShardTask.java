@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.BatchCursor;
 
-/** A part of a query that runs where the rows of a shard are. It only reads. */
+/** A part of a statement that runs where the rows of a shard are. */
 public interface ShardTask {
   /**
    * Starts the task. The caller closes the cursor.
@@ -12,6 +12,11 @@ public interface ShardTask {
    *     row ids; it must not be ended
    */
   BatchCursor open(Transaction branch, int shard);
+
+  /** Whether it changes at most one row, which it finds by a unique key, and reads no other. */
+  default boolean writesOneRow() {
+    return false;
+  }
 
   /** At the coordinator, whether the task's statement was cancelled. Any thread may ask. */
   default boolean isCancelled() {

@@ -238,6 +238,26 @@ public interface Transaction extends AutoCloseable {
     return task.open(this, shard);
   }
 
+  /**
+   * Runs a task that changes rows of a table, on the node that has a shard. The rows must stay in
+   * that shard, and keep the values of the unique keys that do not determine it.
+   *
+   * @param isLast whether only {@link #completeStatement} and {@link #commit} follow; the task's
+   *     request may then commit the transaction
+   * @return the task's rows; null if it was not run, because the shard does not take such tasks
+   */
+  @MethodId(2310)
+  default @Nullable List<Batch> modify(
+      TableDefinition table, int shard, ShardTask task, boolean isLast) {
+    return null;
+  }
+
+  /** As {@link #insert}, when only {@link #completeStatement} and {@link #commit} follow. */
+  @MethodId(2311)
+  default long[] insertLast(TableDefinition table, Batch rows) {
+    return insert(table, rows);
+  }
+
   /** The vector index under this transaction. */
   @MethodId(-1245635287)
   VectorReader read(VectorIndexDefinition index);

@@ -1,14 +1,20 @@
 package io.phenixdb.storage.shard;
 
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.KeyProbing;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +32,59 @@ record PartitionedWrites(Branches branches, Router router) {
     return branches.on(group.shard()).transaction();
   }
 
-  /** As {@link Transaction#insert}. */
-  long[] insert(Batch rows) {
+  /**
+   * As {@link Transaction#insert}. Each shard gets its rows in one request. If a key may be taken,
+   * all shards are consulted for the remaining rows, and take part in the commit.
+   *
+   * @param mayProbe whether the shards can check unique keys by {@link KeyProbing}
+   * @param validation as for {@link Branches#write}
+   */
+  long[] insert(Batch rows, boolean mayProbe, @Nullable Consumer<CatalogVersion> validation) {
+    List<Integer> spanning = keys().spanning();
+    List<RowGroup> groups = RowGroup.of(router.place(rows));
+    long[] rowIds = new long[rows.size()];
+    int done = 0;
+    if (spanning.isEmpty() || (mayProbe && rows.size() <= ShardedKeyLocks.MAX_INSERTED_KEYS)) {
+      Consumer<CatalogVersion> ofLast = groups.size() == 1 ? validation : null;
+      while (done < groups.size()
+          && tryInsert(groups.get(done), rows, spanning, ofLast) instanceof long[] local) {
+        groups.get(done++).scatter(local, rowIds);
+      }
+    }
+    if (done < groups.size()) {
+      int[] rest =
+          groups.stream()
+              .skip(done)
+              .flatMapToInt(group -> IntStream.of(group.positions()))
+              .sorted()
+              .toArray();
+      long[] ids = insertConsulting(done == 0 ? rows : rows.select(rest, rest.length));
+      for (int i = 0; i < rest.length; i++) {
+        rowIds[rest[i]] = ids[i];
+      }
+    }
+    return rowIds;
+  }
+
+  /** The local ids of a group's rows, or null if they were not inserted. */
+  private long @Nullable [] tryInsert(
+      RowGroup group,
+      Batch rows,
+      List<Integer> spanning,
+      @Nullable Consumer<CatalogVersion> validation) {
+    int[] others =
+        spanning.isEmpty()
+            ? new int[0]
+            : Arrays.stream(router.shards()).filter(shard -> shard != group.shard()).toArray();
+    BranchWrite write = new BranchWrite.Insert(table(), group.select(rows), spanning, others);
+    return branches.takesWrites(group.shard())
+            && branches.write(group.shard(), write, validation) instanceof List<Batch> output
+            && !output.isEmpty()
+        ? ((LongColumn) output.getFirst().column(0)).values()
+        : null;
+  }
+
+  private long[] insertConsulting(Batch rows) {
     keys().lockSpanning(rows, null);
     long[] rowIds = new long[rows.size()];
     for (RowGroup group : RowGroup.of(router.place(rows))) {

@@ -36,7 +36,10 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
   /** The scope of a branch on this node whose coordinator is on another. */
   public ConstraintScope scope(LocalBranch branch, ConstraintRows rows) {
     return new ShardScope(
-        branch.shard(), rows, table -> new Router(table, branch.catalog(), cells));
+        branch.shard(),
+        rows,
+        table -> new Router(table, branch.catalog(), cells),
+        shards.probing());
   }
 
   CellIndexes cells() {

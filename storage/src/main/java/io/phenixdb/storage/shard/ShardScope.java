@@ -4,8 +4,10 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.ConstraintScope;
+import io.phenixdb.storage.transaction.KeyProbing;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of all shards, as the constraints of one branch see them.
@@ -13,7 +15,11 @@ import java.util.function.Function;
  * @param shard of the branch
  * @param routers under the branch's catalog
  */
-record ShardScope(int shard, ConstraintRows rows, Function<TableDefinition, Router> routers)
+record ShardScope(
+    int shard,
+    ConstraintRows rows,
+    Function<TableDefinition, Router> routers,
+    @Nullable KeyProbing probing)
     implements ConstraintScope {
   @Override
   public long rowId(long localRowId) {

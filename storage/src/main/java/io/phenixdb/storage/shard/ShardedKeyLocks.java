@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ChangedKeys;
+import io.phenixdb.storage.transaction.KeyProbing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -21,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends key locks to the shards. A key that determines the shard is locked there. Any other is
  * locked on the table's first shard while no row has it, so that its inserters meet wherever their
- * rows go.
+ * rows go. An inserter that uses {@link KeyProbing} locks it only where its row goes, and gives way
+ * to those.
  */
 record ShardedKeyLocks(Branches branches, Router router) {
   /** Up to so many keys are locked in their given order, even if each needs a message. */
   private static final int ORDERED_KEYS = 128;
 
   /** A larger plain insert only publishes its keys where its rows are. */
-  private static final int MAX_INSERTED_KEYS = 1_024;
+  static final int MAX_INSERTED_KEYS = 1_024;
 
   /** As {@link Transaction#lockKeys}. */
   void lock(int key, Batch values, DuplicateAction action) {
@@ -39,6 +41,39 @@ record ShardedKeyLocks(Branches branches, Router router) {
       }
       branch.transaction().lockKeys(router.table(), key, group.select(values), action);
     }
+  }
+
+  /**
+   * Completes {@link #lock} for an upsert. An inserter that has probed the first shard before the
+   * key was locked there holds its lock on another one.
+   */
+  void awaitProbingInserters(int key, Batch values, DuplicateAction action, KeyProbing probing) {
+    TableDefinition table = router.table();
+    if (router.isAtHome() || !router.isPartitioned() || !spans(table.key(key), null)) {
+      return;
+    }
+    long[] rowIds = new long[values.size()];
+    reader().lookup(key, values, rowIds);
+    int[] absent =
+        IntStream.range(0, rowIds.length)
+            .filter(row -> rowIds[row] == TableReader.NO_ROW)
+            .toArray();
+    Batch fresh = values.select(absent, absent.length);
+    int[] others = Arrays.stream(router.shards()).skip(1).toArray();
+    if (absent.length > 0
+        && !probing.areFree(branches.catalog().version(), table.id(), key, fresh, others)) {
+      for (int shard : others) {
+        branches.on(shard).transaction().lockKeys(table, key, fresh, action);
+      }
+    }
+  }
+
+  /** The positions of the unique keys that do not determine the shard. */
+  List<Integer> spanning() {
+    return IntStream.range(0, router.table().keyCount())
+        .filter(key -> spans(router.table().key(key), null))
+        .boxed()
+        .toList();
   }
 
   /** Locks the new keys of some rows that do not determine the shard. */

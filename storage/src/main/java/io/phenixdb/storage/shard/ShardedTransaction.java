@@ -43,6 +43,7 @@ import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ChangePart;
 import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.ShardAccess;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -73,8 +74,8 @@ final class ShardedTransaction implements Transaction {
             coordinator.shards().home(),
             access,
             new Branches.Mode(isolation, readOnly, recorded),
-            shard -> new ShardScope(shard, new ShardedRows(this, shard), routing::of));
-    this.writes = new ShardedWrites(branches, routing);
+            shard -> new ShardScope(shard, new ShardedRows(this, shard), routing::of, null));
+    this.writes = new ShardedWrites(branches, routing, coordinator.shards().probing());
   }
 
   Branches branches() {
@@ -201,7 +202,18 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
-    return writes.insert(table, rows);
+    return writes.insert(table, rows, false);
+  }
+
+  @Override
+  public long[] insertLast(TableDefinition table, Batch rows) {
+    return writes.insert(table, rows, true);
+  }
+
+  @Override
+  public @Nullable List<Batch> modify(
+      TableDefinition table, int shard, ShardTask task, boolean isLast) {
+    return writes.modify(table, shard, task, isLast);
   }
 
   @Override
@@ -267,7 +279,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
-    new ShardedKeyLocks(branches, routing.writing(table)).lock(key, values, action);
+    writes.lockKeys(table, key, values, action);
   }
 
   @Override
@@ -321,7 +333,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void checkImmediateConstraints() {
-    branches.begun().forEach(branch -> branch.transaction().checkImmediateConstraints());
+    branches.begun().forEach(branch -> on(branch.shard()).checkImmediateConstraints());
   }
 
   @Override
@@ -500,7 +512,14 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
-    return branches.home().nextSequenceValues(sequenceId, count);
+    return useAtLeader(new SequenceUse.Take(sequenceId, count)) instanceof Long first
+        ? first
+        : branches.home().nextSequenceValues(sequenceId, count);
+  }
+
+  /** A branch on shard 0 may have created or restarted the sequence, so it takes precedence. */
+  private @Nullable Long useAtLeader(SequenceUse use) {
+    return branches.hasBegun(0) ? null : coordinator.shards().useSequence(use);
   }
 
   @Override
@@ -510,7 +529,9 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void advanceSequence(long sequenceId, long value) {
-    branches.home().advanceSequence(sequenceId, value);
+    if (useAtLeader(new SequenceUse.Advance(sequenceId, value)) == null) {
+      branches.home().advanceSequence(sequenceId, value);
+    }
   }
 
   @Override

@@ -2,18 +2,32 @@ package io.phenixdb.storage.shard;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.DuplicateAction;
+import io.phenixdb.storage.engine.ShardTask;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.KeyProbing;
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Sends the writes of a transaction to the shards. A write that fails leaves nothing behind. */
-record ShardedWrites(Branches branches, Routing routing) {
-  long[] insert(TableDefinition table, Batch rows) {
+/**
+ * Sends the writes of a transaction to the shards. A write that fails leaves nothing behind.
+ *
+ * @param probing null if all shards are in this process
+ */
+record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing probing) {
+  /** As {@link Transaction#insert}, or else as {@link Transaction#insertLast}. */
+  long[] insert(TableDefinition table, Batch rows, boolean isLast) {
     TableDefinition owner = branches.catalog().ownerOfHistory(table.id());
     Router router = routing.writing(owner == null ? table : owner);
     if (router.isReplicated()) {
@@ -23,8 +37,32 @@ record ShardedWrites(Branches branches, Routing routing) {
       return branches.home().insert(table, rows);
     }
     PartitionedWrites writes = new PartitionedWrites(branches, router);
-    return atomically(
-        () -> owner == null ? writes.insert(rows) : writes.insertVersions(table, rows));
+    return atomically(() ->
+        owner == null
+            ? writes.insert(rows, probing != null, validation(isLast))
+            : writes.insertVersions(table, rows));
+  }
+
+  /** As {@link Transaction#modify}. */
+  @Nullable List<Batch> modify(TableDefinition table, int shard, ShardTask task, boolean isLast) {
+    if (!branches.takesWrites(shard)) {
+      return null;
+    }
+    var _ = routing.writing(table);
+    return branches.write(shard, new BranchWrite.Task(task), validation(isLast));
+  }
+
+  private @Nullable Consumer<CatalogVersion> validation(boolean isLast) {
+    return isLast ? routing::validate : null;
+  }
+
+  /** As {@link Transaction#lockKeys}. */
+  void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
+    ShardedKeyLocks locks = new ShardedKeyLocks(branches, routing.writing(table));
+    locks.lock(key, values, action);
+    if (probing != null && action != DuplicateAction.FAIL) {
+      locks.awaitProbingInserters(key, values, action, probing);
+    }
   }
 
   void delete(TableDefinition table, long[] rowIds, int count) {

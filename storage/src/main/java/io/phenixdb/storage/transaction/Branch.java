@@ -4,6 +4,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.runtime.protocol.Since;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a distributed transaction on one shard, in this process or on another node. Its row
@@ -36,6 +37,13 @@ public interface Branch {
 
   /** As {@link Transaction#run}. */
   BatchCursor run(ShardTask task);
+
+  /**
+   * Does a write. On another node it needs revision {@link BranchWrite#REVISION}.
+   *
+   * @return null if a branch from {@link ShardAccess#beginForWrite} turns out not to have begun
+   */
+  BranchWrite.@Nullable Result write(BranchWrite write, BranchWrite.Options options);
 
   /**
    * The state of a branch.

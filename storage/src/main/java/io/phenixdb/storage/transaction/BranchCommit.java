@@ -5,13 +5,15 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.table.state.NamedCommits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a branch's commit in a cluster, where other nodes act between them. It holds the
- * lock of the shard's sequencer from {@link #tryLock} to {@link #unlock}. Confined to one thread.
+ * lock of the shard's sequencer from {@link #tryLock} to {@link #unlock}. Confined to one thread at
+ * a time.
  */
 public final class BranchCommit {
   private final LocalBranch branch;
@@ -26,6 +28,11 @@ public final class BranchCommit {
     sequencer.prepare(local, CommitWait.SLEEPING);
   }
 
+  /** The queue in front of the sequencer. */
+  public CommitQueue queue() {
+    return sequencer.queue();
+  }
+
   /** Tries for some time to lock the sequencer. */
   public boolean tryLock(long millis) {
     try {
@@ -37,9 +44,14 @@ public final class BranchCommit {
     }
   }
 
+  /** Whether the calling thread has locked the sequencer. */
+  public boolean isLocked() {
+    return sequencer.lock().isHeldByCurrentThread();
+  }
+
   /** Unlocks the sequencer, if it is locked. */
   public void unlock() {
-    if (sequencer.lock().isHeldByCurrentThread()) {
+    if (isLocked()) {
       sequencer.lock().unlock();
     }
   }
@@ -58,6 +70,11 @@ public final class BranchCommit {
     return branch.changesCatalog();
   }
 
+  /** Whether rows have moved into the branch from another shard. */
+  public boolean hasReceivedRows() {
+    return branch.hasReceivedRows();
+  }
+
   /** This shard, for the validation of the others. */
   public CommitParty party() {
     return sequencer.validator().party(local);
@@ -72,6 +89,11 @@ public final class BranchCommit {
   public long timestampAbove(long bound) {
     sequencer.timestamps().startAbove(bound);
     return sequencer.nextTimestamp(local.id(), CommitTimes.areIn(local.writeSet()));
+  }
+
+  /** The timestamp that the branch must commit above. Asking needs no lock. */
+  public long floor() {
+    return Math.max(sequencer.timestamps().last(), NamedCommits.earliestCommit(local.id()));
   }
 
   /** Appends the branch to the log, after an intent if other shards take part. */

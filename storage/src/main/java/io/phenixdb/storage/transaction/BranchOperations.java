@@ -53,7 +53,18 @@ public interface BranchOperations {
       boolean recorded,
       long firstSnapshot,
       Snapshot snapshot,
-      Settings settings) {}
+      Settings settings) {
+    /** The same with an older snapshot that has the same catalog. */
+    public Start at(long timestamp) {
+      return new Start(
+          isolation,
+          readOnly,
+          recorded,
+          Math.min(firstSnapshot, timestamp),
+          new Snapshot(timestamp, snapshot.catalogVersion()),
+          settings);
+    }
+  }
 
   /** An operation in the write set that has ended rows whose keys may be referenced. */
   record Release(int position, long tableId, boolean update) {}

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
@@ -25,13 +26,17 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The branches of one distributed transaction: their common snapshot, catalog and savepoints, and
@@ -50,6 +55,9 @@ public final class Branches {
   /** The shards on which constraints have looked for rows. They take part in the commit. */
   private final BitSet consulted = new BitSet();
 
+  /** The shards whose branches move to the snapshot only when they are next used. */
+  private final Set<Integer> behind = ConcurrentHashMap.newKeySet();
+
   /** The positions of the branches by their sum, for each position that was asked for. */
   private final NavigableMap<Integer, int[]> marks = new TreeMap<>();
 
@@ -64,6 +72,9 @@ public final class Branches {
   private boolean ended;
   private int lockMarks;
   private boolean missedKeyLocks;
+
+  /** The timestamp of a commit that went with the last write, or 0. */
+  private long earlyCommit;
 
   /**
    * What kind of transaction it is.
@@ -171,40 +182,121 @@ public final class Branches {
   public Branch on(int shard) {
     resume();
     if (byShard.get(shard) instanceof Branch branch) {
+      catchUp(branch);
       return branch;
     }
     beginOn(shard);
     return requireNonNull(byShard.get(shard));
   }
 
-  /** Begins the branches on some shards that have none yet. */
+  private void catchUp(Branch branch) {
+    if (behind.contains(branch.shard())) {
+      branch.operations().startStatement(Snapshot.of(snapshot));
+      behind.remove(branch.shard());
+    }
+  }
+
+  /**
+   * Begins the branches on some shards that have none yet, and moves the others to the snapshot.
+   */
   public synchronized void beginOn(int... shards) {
+    Arrays.stream(shards).mapToObj(byShard::get).filter(Objects::nonNull).forEach(this::catchUp);
     int[] missing = Arrays.stream(shards).filter(shard -> byShard.get(shard) == null).toArray();
     if (missing.length == 0) {
       return;
     }
-    checkActive();
-    BranchOperations.Start start =
-        new BranchOperations.Start(
-            mode.isolation(),
-            mode.readOnly(),
-            mode.recorded(),
-            firstSnapshot,
-            Snapshot.of(snapshot),
-            settings);
+    BranchOperations.Start start = start();
     try {
-      access.forEach(
-          missing,
-          shard -> {
-            Branch branch = access.begin(shard, start, this);
-            byShard.put(shard, branch);
-            if (lockMarks > 0) {
-              branch.operations().markLocks(lockMarks);
-            }
-          });
+      access.forEach(missing, shard -> add(access.begin(shard, start, this)));
     } finally {
       begun = List.copyOf(byShard.values());
     }
+  }
+
+  private BranchOperations.Start start() {
+    checkActive();
+    return new BranchOperations.Start(
+        mode.isolation(),
+        mode.readOnly(),
+        mode.recorded(),
+        firstSnapshot,
+        Snapshot.of(snapshot),
+        settings);
+  }
+
+  private void add(Branch branch) {
+    byShard.put(branch.shard(), branch);
+    if (lockMarks > 0) {
+      branch.operations().markLocks(lockMarks);
+    }
+  }
+
+  /** Whether {@link #write} can be used on a shard. */
+  public boolean takesWrites(int shard) {
+    return byShard.get(shard) instanceof Branch branch
+        ? branch.revision() >= BranchWrite.REVISION
+        : access.takesWrites(shard);
+  }
+
+  /**
+   * Does a write on one shard. One request begins the branch if necessary, writes, and commits.
+   *
+   * @param validation as for {@link #commit} if that follows the write at once, and else null
+   * @return its output; null if the shard has turned out not to take such writes
+   */
+  public @Nullable List<Batch> write(
+      int shard, BranchWrite write, @Nullable Consumer<CatalogVersion> validation) {
+    resume();
+    long startNanos = System.nanoTime();
+    Long commitsUnder = null;
+    if (validation != null && canCommitAlone(shard)) {
+      CatalogVersion known = system.state().published().catalog();
+      validation.accept(known);
+      commitsUnder = known.version();
+    }
+    boolean mayLag = write.toleratesLag() && mayLag(commitsUnder != null);
+    if (!hasBegun(shard)) {
+      add(access.beginForWrite(shard, start(), this, mayLag));
+      begun = List.copyOf(byShard.values());
+      if (mayLag) {
+        behind.add(shard);
+      }
+    }
+    boolean lags = mayLag && behind.contains(shard);
+    Branch branch = lags ? requireNonNull(byShard.get(shard)) : on(shard);
+    BranchWrite.Result result =
+        branch.write(
+            write, new BranchWrite.Options(lags ? Snapshot.of(snapshot) : null, commitsUnder));
+    if (result == null) {
+      drop(branch);
+      branch = on(shard);
+      if (!takesWrites(shard)) {
+        return null;
+      }
+      result = requireNonNull(branch.write(write, new BranchWrite.Options(null, commitsUnder)));
+    }
+    if (result.commitTimestamp() != 0) {
+      earlyCommit = result.commitTimestamp();
+      access.committed(branch, earlyCommit);
+      system.sequencer().finish(null, startNanos);
+    }
+    return result.output();
+  }
+
+  /** A transaction that keeps its snapshot would later read what its write has not met. */
+  private boolean mayLag(boolean isOnlyWrite) {
+    return access.snapshotsWait()
+        && stack.isEmpty()
+        && (mode.isolation().hasStatementSnapshots()
+            || (isOnlyWrite && mode.isolation() != IsolationLevel.SERIALIZABLE));
+  }
+
+  private boolean canCommitAlone(int shard) {
+    return consulted.isEmpty()
+        && !isNamed()
+        && !participation.exists()
+        && begun.stream()
+            .allMatch(branch -> branch.shard() == shard || !branch.status().participates());
   }
 
   /**
@@ -233,6 +325,7 @@ public final class Branches {
   private void drop(Branch branch) {
     access.end(branch);
     byShard.remove(branch.shard());
+    behind.remove(branch.shard());
     begun = List.copyOf(byShard.values());
   }
 
@@ -243,6 +336,11 @@ public final class Branches {
   public BranchOperations consult(int shard) {
     consulted.set(shard);
     return on(shard).operations();
+  }
+
+  /** Whether it has a branch on a shard. */
+  public boolean hasBegun(int shard) {
+    return byShard.containsKey(shard);
   }
 
   /** The branches that have begun. */
@@ -301,6 +399,7 @@ public final class Branches {
   public void readNewest(Consumer<CatalogVersion> validation, Runnable work) {
     DatabaseState.Published newest = access.snapshot(0);
     validation.accept(newest.catalog());
+    begun.forEach(this::catchUp);
     DatabaseState.Published own = snapshot;
     snapshot = new DatabaseState.Published(newest.timestamp(), own.catalog());
     stack.save();
@@ -322,8 +421,19 @@ public final class Branches {
   public void startStatement(Consumer<CatalogVersion> validation) {
     checkOpen();
     recordReads();
-    if (mode.isolation().hasStatementSnapshots()) {
-      moveToNewest(validation);
+    if (!mode.isolation().hasStatementSnapshots()) {
+      return;
+    }
+    DatabaseState.Published newest = newest(validation);
+    if (access.snapshotsWait()
+        && stack.isEmpty()
+        && newest.catalog().version() == snapshot.catalog().version()) {
+      // Most statements use few shards, and need not wait for the commits of the others.
+      snapshot = newest;
+      pin.moveTo(newest.timestamp());
+      begun.forEach(branch -> behind.add(branch.shard()));
+    } else {
+      moveAllTo(newest);
     }
   }
 
@@ -365,10 +475,14 @@ public final class Branches {
   }
 
   private void moveToNewest(Consumer<CatalogVersion> validation) {
+    moveAllTo(newest(validation));
+  }
+
+  private DatabaseState.Published newest(Consumer<CatalogVersion> validation) {
     resumePin();
     DatabaseState.Published newest = access.snapshot(0);
     validation.accept(newest.catalog());
-    moveAllTo(newest);
+    return newest;
   }
 
   /** The pin protects a saved snapshot on all shards, as it does for a branch that begins late. */
@@ -378,6 +492,7 @@ public final class Branches {
       pin.moveTo(other.timestamp());
     }
     begun.forEach(branch -> branch.operations().startStatement(Snapshot.of(other)));
+    behind.clear();
   }
 
   /** As {@link Transaction#saveSnapshot}. */
@@ -420,6 +535,7 @@ public final class Branches {
     firstSnapshot = other.timestamp();
     consulted.clear();
     marks.clear();
+    behind.clear();
     for (Branch branch : begun) {
       try {
         branch.operations().startAgain(Snapshot.of(other));
@@ -461,6 +577,11 @@ public final class Branches {
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
     checkOpen();
+    if (earlyCommit != 0) {
+      throw new DatabaseException(
+          SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
+          "the statement was committed, but its result was lost; do not run it again");
+    }
     int[] positions = positionsAt(position);
     unlessLost(branch -> {
       if (branch.status().position() != positions[branch.shard()]) {
@@ -492,7 +613,9 @@ public final class Branches {
   /** As {@link Transaction#completeStatement}. */
   public void completeStatement(int position) {
     checkActive();
-    stack.atNewest(() -> new StatementChecks(this).complete(positionsAt(position)));
+    if (earlyCommit == 0) {
+      stack.atNewest(() -> new StatementChecks(this).complete(positionsAt(position)));
+    }
   }
 
   /**
@@ -503,13 +626,17 @@ public final class Branches {
    * @param committed run after a successful commit, while the branches can still be asked
    */
   public long commit(CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
+    if (earlyCommit != 0 && !ended) {
+      end();
+      return earlyCommit;
+    }
     checkOpen();
     try {
       recordReads();
       stack.catchUp();
       begun.stream()
           .filter(branch -> branch.status().constrained())
-          .forEach(branch -> branch.operations().checkDeferred());
+          .forEach(branch -> on(branch.shard()).operations().checkDeferred());
       LongSupplier commit = () -> commitBranches(wait, validation, committed);
       return participation.exists() ? participation.commitBefore(commit) : commit.getAsLong();
     } finally {
@@ -553,7 +680,13 @@ public final class Branches {
     long timestamp;
     try {
       timestamp =
-          access.commit(new ShardAccess.Commit(participants, crossChecked, wait, validation));
+          access.commit(
+              new ShardAccess.Commit(
+                  participants,
+                  crossChecked,
+                  mode.isolation() == IsolationLevel.SERIALIZABLE,
+                  wait,
+                  validation));
     } catch (DatabaseException e) {
       counting.countFailure(e);
       if (missedKeyLocks && e.state() == SqlState.UNIQUE_VIOLATION) {

@@ -77,6 +77,7 @@ public final class CommitSequencer {
   private final EffectsBuilder effectsBuilder;
   private final CommitTimer times = new CommitTimer();
   private final HeapRoom heapRoom = new HeapRoom();
+  private final CommitQueue queue = new CommitQueue();
 
   /** A sequencer that goes on above a timestamp. */
   public CommitSequencer(
@@ -164,6 +165,11 @@ public final class CommitSequencer {
         validator.prepareLarge(transaction, own);
       }
     }
+  }
+
+  /** The commits of a cluster's shard that wait for this sequencer. */
+  CommitQueue queue() {
+    return queue;
   }
 
   /** What locks promise; may be asked at any time. */

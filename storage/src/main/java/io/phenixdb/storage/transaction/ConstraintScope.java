@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows that the constraints of a transaction look at: those of one engine, or those of all
@@ -24,5 +25,10 @@ public interface ConstraintScope {
   /** Whether this engine holds a copy of a table whose constraints another shard checks. */
   default boolean isCopy(TableDefinition table) {
     return false;
+  }
+
+  /** How unique keys are checked on other shards without a transaction, or null. */
+  default @Nullable KeyProbing probing() {
+    return null;
   }
 }

@@ -7,12 +7,15 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.DuplicateAction;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +103,54 @@ final class KeyLocks {
     requireAbsentInSnapshot(keys);
   }
 
+  /**
+   * Locks the values of some keys in rows that are about to be inserted, and then asks whether they
+   * are free elsewhere. It never waits for a lock, and takes none unless it returns true.
+   */
+  boolean tryReserve(TableDefinition table, Map<Integer, Batch> values, BooleanSupplier areFree) {
+    List<Claim> taken = new ArrayList<>();
+    boolean reserved = false;
+    try {
+      reserved =
+          values.entrySet().stream()
+                  .allMatch(key -> tryLock(table, key.getKey(), key.getValue(), taken))
+              && areFree.getAsBoolean();
+      return reserved;
+    } finally {
+      if (!reserved) {
+        taken.forEach(locks::release);
+        lockCount -= taken.size();
+      }
+    }
+  }
+
+  private boolean tryLock(TableDefinition table, int key, Batch values, List<Claim> taken) {
+    Keys keys = keys(table, key, TransactionReader.columns(values), values.size());
+    if (lockCount + keys.rows > MAX_LOCKS) {
+      return false;
+    }
+    countAsLocker(keys.open);
+    for (int row = 0; row < keys.rows; row++) {
+      Claim claim = keys.isNull(row) ? null : keys.latest.insertion(keys.values, row);
+      if (claim != null && !locks.holds(claim)) {
+        if (!locks.tryTake(claim, LockStrength.EXCLUSIVE)) {
+          return false;
+        }
+        taken.add(claim);
+        lockCount++;
+      }
+    }
+    // Otherwise the insert would give up its lock to wait.
+    return !new KeyTraces(transaction.system(), table, key).existFor(values, _ -> false);
+  }
+
+  private void countAsLocker(OpenKeys open) {
+    if (!counted.contains(open)) {
+      counted.add(open);
+      open.lockers.incrementAndGet();
+    }
+  }
+
   /** As {@link BranchOperations#requireAbsent}, for the rows of other transactions. */
   void requireAbsent(TableDefinition table, int key, ColumnVector[] values, int rows) {
     Keys keys = keys(table, key, values, rows);
@@ -125,12 +176,19 @@ final class KeyLocks {
         continue;
       }
       long seen = keys.latest.findInSnapshot(keys.values, row);
-      // A key that does not determine the shard may have its lock on another one.
-      boolean locksKey = lockCount < MAX_LOCKS && (colocated || seen == 0);
+      // An upsert comes to the shard of the row that it sees, and the key's lock may be on another.
+      boolean locksKey =
+          lockCount < MAX_LOCKS && (colocated || seen == 0 || action == DuplicateAction.FAIL);
       long found;
       do {
         found = action == DuplicateAction.UPDATE ? lockRow(keys, row) : awaitRemovers(keys, row);
       } while (found == 0 && locksKey && !lockAbsent(keys, row));
+      if (found != 0 && locksKey && action == DuplicateAction.FAIL) {
+        // The row may be gone by the insert, which must then exclude those on other shards.
+        countAsLocker(keys.open);
+        locks.take(keys.latest.insertion(keys.values, row), LockStrength.EXCLUSIVE);
+        lockCount++;
+      }
       stale |=
           switch (action) {
             case FAIL -> false;
@@ -157,10 +215,7 @@ final class KeyLocks {
 
   /** Locks a key, unless it turns out that a committed row has it. */
   private boolean lockAbsent(Keys keys, int row) {
-    if (!counted.contains(keys.open)) {
-      counted.add(keys.open);
-      keys.open.lockers.incrementAndGet();
-    }
+    countAsLocker(keys.open);
     Claim claim = keys.latest.insertion(keys.values, row);
     while (true) {
       locks.take(claim, LockStrength.EXCLUSIVE);

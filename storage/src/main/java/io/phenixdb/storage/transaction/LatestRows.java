@@ -2,7 +2,6 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.index.key.KeyIndex;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.TableStore;
@@ -115,35 +114,18 @@ final class LatestRows implements LongPredicate {
     return reader.findAll(probe, key, row, this);
   }
 
-  /** A hash of a key without NULL. A single integer is its own hash. */
+  /** A hash of a key without NULL. */
   long hash(ColumnVector[] key, int row) {
-    if (key.length == 1 && key[0] instanceof LongColumn integers) {
-      return integers.get(row);
-    }
-    boolean unused = reader.encoder().encode(columns().types(), key, row);
-    return reader.encoder().hash();
+    return KeyClaims.hash(columns(), key, row, reader.encoder());
   }
 
   /** The lock of a transaction that inserts a key. */
   Claim insertion(ColumnVector[] key, int row) {
-    return claim(hash(key, row), 1);
+    return KeyClaims.insertion(table().id(), columns(), key, row, reader.encoder());
   }
 
   /** The lock that the key sharers of a row have. */
   Claim sharing(ColumnVector[] key, int row) {
-    return claim(hash(key, row), 2);
-  }
-
-  private Claim claim(long hash, int kind) {
-    long mixed = kind;
-    for (int columnId : columns().ids()) {
-      mixed = mix(mix(mixed) + columnId);
-    }
-    return Claim.ofKey(table().id(), mix(mixed + hash));
-  }
-
-  static long mix(long value) {
-    long product = value * 0x9E3779B97F4A7C15L;
-    return product ^ product >>> Integer.SIZE;
+    return KeyClaims.sharing(table().id(), columns(), key, row, reader.encoder());
   }
 }

@@ -37,6 +37,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   private final LongSupplier timestamps;
   private List<TableEffects> committed = List.of();
   private boolean waitsTimed;
+  private boolean receivedRows;
 
   /** Makes a shard ready to be read. */
   @FunctionalInterface
@@ -45,6 +46,11 @@ public final class LocalBranch implements Branch, BranchOperations {
      * Waits until the shard has applied all commits of a pinned snapshot, and returns its catalog.
      */
     CatalogVersion await(Snapshot snapshot);
+
+    /** The newest timestamp up to a snapshot, with its catalog, that needs no wait for commits. */
+    default long newestComplete(Snapshot snapshot) {
+      return snapshot.timestamp();
+    }
   }
 
   /**
@@ -121,6 +127,10 @@ public final class LocalBranch implements Branch, BranchOperations {
     return local.writeSet().hasCatalogChanges();
   }
 
+  boolean hasReceivedRows() {
+    return receivedRows;
+  }
+
   /** Releases its locks and its snapshot. */
   public void end() {
     local.end();
@@ -179,6 +189,16 @@ public final class LocalBranch implements Branch, BranchOperations {
     return task.open(local, shard);
   }
 
+  /** It never commits, since that would save no message. */
+  @Override
+  public BranchWrite.Result write(BranchWrite write, BranchWrite.Options options) {
+    return new BranchWrite.Result(new BranchWriter(this).run(write, options.lagsBehind()), 0);
+  }
+
+  SnapshotSource snapshots() {
+    return snapshots;
+  }
+
   @Override
   public void setWaitsTimed(boolean timed) {
     waitsTimed = timed;
@@ -224,6 +244,7 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public void startAgain(Snapshot snapshot) {
+    local.checkActive();
     retainSnapshots();
     CatalogVersion catalog = snapshots.await(snapshot);
     pin.moveTo(snapshot.timestamp());
@@ -315,6 +336,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed) {
     local.checkWritable();
+    receivedRows = true;
     return local.changes().receive(table, rows, changed);
   }
 

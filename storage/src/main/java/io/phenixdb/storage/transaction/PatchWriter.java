@@ -55,11 +55,19 @@ final class PatchWriter {
     }
     CommitSequencer sequencer = transaction.system().sequencer();
     InFlight flight;
-    sequencer.lock().lock();
+    sequencer.queue().close();
     try {
-      flight = propose(sequencer, durability);
+      if (!sequencer.queue().awaitEmpty(QuorumWait.LIMIT_MILLIS)) {
+        throw QuorumWait.unavailable("an earlier commit across shards");
+      }
+      sequencer.lock().lock();
+      try {
+        flight = propose(sequencer, durability);
+      } finally {
+        sequencer.lock().unlock();
+      }
     } finally {
-      sequencer.lock().unlock();
+      sequencer.queue().reopen();
     }
     await(sequencer, flight);
     pending.clear();

@@ -48,7 +48,11 @@ final class PublishedKeys {
   }
 
   boolean isOver(LatestRows key) {
-    return marker.tableId() == key.table().id() && columns.sameAs(key.columns());
+    return isOver(key.table().id(), key.columns());
+  }
+
+  boolean isOver(long tableId, IndexColumns key) {
+    return marker.tableId() == tableId && columns.sameAs(key);
   }
 
   /** Publishes the rows from an ordinal on, which were checked against the other own rows. */

@@ -27,7 +27,7 @@ final class PublishedShares {
   }
 
   private static int fingerprint(long hash) {
-    return (int) (hash + LatestRows.mix(hash >>> BITS)) & ((1 << BITS) - 1);
+    return (int) (hash + KeyClaims.mix(hash >>> BITS)) & ((1 << BITS) - 1);
   }
 
   /** Adds a key, and returns whether it is new. */

@@ -20,6 +20,29 @@ public interface ShardAccess {
   /** Begins a branch. */
   Branch begin(int shard, BranchOperations.Start start, Branches transaction);
 
+  /**
+   * Begins a branch whose first use is {@link Branch#write}, and may leave that to its request.
+   *
+   * @param mayLag whether it may begin in an older snapshot
+   */
+  default Branch beginForWrite(
+      int shard, BranchOperations.Start start, Branches transaction, boolean mayLag) {
+    return begin(shard, start, transaction);
+  }
+
+  /** Whether a branch that moves to a new snapshot may have to wait for pending commits. */
+  default boolean snapshotsWait() {
+    return false;
+  }
+
+  /** Whether a shard's leader takes a {@link BranchWrite}. */
+  default boolean takesWrites(int shard) {
+    return true;
+  }
+
+  /** Notes that a branch has committed the transaction together with its write. */
+  default void committed(Branch branch, long timestamp) {}
+
   /** Does a step for each of some shards; at once, if steps wait for the network. */
   void forEach(int[] shards, IntConsumer step);
 
@@ -65,6 +88,7 @@ public interface ShardAccess {
   record Commit(
       List<Branch> participants,
       boolean crossChecked,
+      boolean serializable,
       CommitWait waiting,
       Consumer<CatalogVersion> validation) {}
 }

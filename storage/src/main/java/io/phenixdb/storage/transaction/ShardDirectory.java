@@ -27,4 +27,14 @@ public interface ShardDirectory {
       int shard, PointLookup lookup, ColumnVector[] key) {
     return null;
   }
+
+  /** How unique keys are checked on other nodes; null if all shards are in this process. */
+  default @Nullable KeyProbing probing() {
+    return null;
+  }
+
+  /** Has another node use a sequence; null if a transaction on shard 0 has to do it. */
+  default @Nullable Long useSequence(SequenceUse use) {
+    return null;
+  }
 }

@@ -17,7 +17,7 @@ record StatementChecks(Branches branches) {
     }
     for (Branch branch : branches.begun()) {
       if (hasWork(branch, start)) {
-        branch.operations().checkRows(start[branch.shard()]);
+        branches.on(branch.shard()).operations().checkRows(start[branch.shard()]);
       }
     }
   }
@@ -58,7 +58,8 @@ record StatementChecks(Branches branches) {
     List<Part> parts = new ArrayList<>();
     for (Branch branch : branches.begun()) {
       if (hasWork(branch, done)
-          && branch.operations().nextRelease(done[branch.shard()]) instanceof Release next
+          && branches.on(branch.shard()).operations().nextRelease(done[branch.shard()])
+              instanceof Release next
           && (parts.isEmpty() || isOneUpdate(parts.getFirst().release(), next))) {
         parts.add(new Part(branch, next));
         done[branch.shard()] = next.position() + 1;

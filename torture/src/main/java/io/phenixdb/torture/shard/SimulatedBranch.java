@@ -31,7 +31,7 @@ final class SimulatedBranch implements CommitProtocol.Participant {
   }
 
   @Override
-  public CompletableFuture<CommitProtocol.Vote> lock(long intentId) {
+  public CompletableFuture<CommitProtocol.Vote> vote(long intentId) {
     return call(reply ->
             shard.lock(least -> {
               timestamp = least;
@@ -46,7 +46,7 @@ final class SimulatedBranch implements CommitProtocol.Participant {
   }
 
   @Override
-  public CompletableFuture<CommitProtocol.Logging> lockAndLog(CommitProtocol.Agreement others) {
+  public CompletableFuture<CommitProtocol.Logging> voteAndLog(CommitProtocol.Agreement others) {
     CompletableFuture<Void> logged = new CompletableFuture<>();
     Runnable signal = () -> nodes.signal(shard.leader(), coordinator, () -> logged.complete(null));
     return call(reply ->

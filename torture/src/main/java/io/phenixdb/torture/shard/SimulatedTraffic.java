@@ -144,7 +144,7 @@ final class SimulatedTraffic {
             participants.stream().map(shard -> new SimulatedBranch(nodes, home, shard)).toList());
     var unused =
         protocol
-            .lockAndLog(random.nextLong(), _ -> {})
+            .voteAndLog(random.nextLong(), _ -> {})
             .thenCompose(
                 logging -> logging.logged().thenCompose(_ -> protocol.commit(logging.intent())))
             .thenRun(done);

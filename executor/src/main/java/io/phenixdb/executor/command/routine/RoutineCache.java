@@ -225,7 +225,7 @@ public final class RoutineCache {
                   plan,
                   DeclaredType.Row.of(change.columns()),
                   null,
-                  runner.compile(change.plan()),
+                  runner.compile(change),
                   Effects.callsRoutine(change.plan(), function -> true),
                   true,
                   tracker,

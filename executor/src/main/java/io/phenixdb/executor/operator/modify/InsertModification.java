@@ -1,10 +1,13 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -19,6 +22,9 @@ public final class InsertModification extends Modification {
   private final List<Integer> identityColumns;
   private final @Nullable ConflictRule conflict;
   private final @Nullable ParameterRows parameterRows;
+
+  /** Whether it writes once, and computes nothing afterwards that can fail. */
+  private final boolean endsWithItsWrite;
 
   /**
    * An insertion; input: one column a table column.
@@ -38,6 +44,25 @@ public final class InsertModification extends Modification {
     this.identityColumns = plan.identityColumns();
     this.conflict = conflict;
     this.parameterRows = parameterRows;
+    this.endsWithItsWrite =
+        conflict == null
+            && isOneRow(plan.input())
+            && plan.returning().stream().allMatch(Expression.Column.class::isInstance);
+  }
+
+  private static boolean isOneRow(PhysicalPlan input) {
+    return input instanceof PhysicalPlan.Project project
+        ? isOneRow(project.input())
+        : input instanceof PhysicalPlan.Values values && values.rows().size() == 1;
+  }
+
+  @Override
+  public ModifyResult runLast(ExecutionContext context) {
+    return runWith(
+        context,
+        triggers ->
+            new DirectWriter(
+                context, triggers, endsWithItsWrite && !triggers.concern(evaluators.table())));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
+import io.phenixdb.executor.operator.WriteCounts;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -85,6 +86,16 @@ public abstract sealed class Modification implements CompiledModification
   @Override
   public final ModifyResult run(ExecutionContext context) {
     return runWith(context, triggers -> new DirectWriter(context, triggers));
+  }
+
+  @Override
+  public final ModifyResult runInShard(ExecutionContext context, WriteCounts counts) {
+    RowEvaluators.Output output = evaluators.output(context);
+    Run run =
+        start(
+            context, output, new DirectWriter(context.transaction(), counts, Triggers.NONE, false));
+    feed(run, context, streams);
+    return new ModifyResult(run.updateCount(), output.batches());
   }
 
   /** Runs as a statement of its own whose changes go to a writer. */

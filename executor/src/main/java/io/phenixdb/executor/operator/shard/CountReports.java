@@ -131,7 +131,7 @@ final class CountReports implements BatchCursor {
     }
   }
 
-  private static void write(ScanStatistics scan, LongConsumer out) {
+  static void write(ScanStatistics scan, LongConsumer out) {
     out.accept(scan.perTier().size());
     scan.perTier()
         .forEach((tier, counts) -> {
@@ -142,7 +142,7 @@ final class CountReports implements BatchCursor {
     LongStream.of(remote.requests(), remote.bytes(), remote.nanos()).forEach(out);
   }
 
-  private static void read(PrimitiveIterator.OfLong in, ScanStatistics scan) {
+  static void read(PrimitiveIterator.OfLong in, ScanStatistics scan) {
     for (long tiers = in.nextLong(); tiers > 0; tiers--) {
       Tier tier = Tier.values()[(int) in.nextLong()];
       scan.add(tier, in.nextLong(), in.nextLong(), in.nextLong(), in.nextLong());

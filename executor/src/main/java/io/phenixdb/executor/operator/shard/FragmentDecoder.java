@@ -12,6 +12,7 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.operator.parallel.WorkerPool;
 import io.phenixdb.executor.operator.spill.SpillFiles;
 import io.phenixdb.executor.operator.spill.TemporaryFolder;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -73,7 +74,9 @@ public final class FragmentDecoder implements ShardTask.Decoder {
   /** The sender has compiled the same plan, so a failure here means that it was damaged. */
   private Fragment compile(PhysicalPlan plan) {
     try {
-      return new Fragment(runner.compile(plan));
+      return plan instanceof ModifyPlan change
+          ? new Fragment(runner.compile(change))
+          : new Fragment(runner.compile(plan));
     } catch (RuntimeException e) {
       throw new DatabaseException(SqlState.DATA_CORRUPTED, "a plan fragment is invalid: " + e, e);
     }

@@ -67,6 +67,13 @@ public final class FragmentParameters {
               true,
               true);
       case GLOBAL_ROW_ID -> new GlobalRowId(arguments.getFirst(), type);
+      case LOCAL_ROW_ID ->
+          new RowCall(
+              args -> (row, out) -> out.appendLong(ShardRowIds.local(args.longAt(0, row))),
+              arguments,
+              type,
+              true,
+              true);
       case GATHER_VALUE -> new GatherValue(arguments.getFirst(), type);
     };
   }

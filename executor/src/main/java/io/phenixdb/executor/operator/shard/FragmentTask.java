@@ -46,6 +46,11 @@ record FragmentTask(
   }
 
   @Override
+  public boolean writesOneRow() {
+    return fragment.writesOneRow();
+  }
+
+  @Override
   public boolean isCancelled() {
     return coordinator.cancellation().requested();
   }
@@ -56,7 +61,7 @@ record FragmentTask(
             fragment.encode(catalog),
             FragmentCodecs.Value.allOf(parameters),
             options,
-            SessionFacts.of(coordinator.session()),
+            SessionFacts.of(coordinator.session(), fragment.settings()),
             coordinator.statementStart(),
             coordinator.cancellation().remainingMillis(),
             coordinator.resources().files().limitBytes())

@@ -1,9 +1,12 @@
 package io.phenixdb.executor.operator.shard;
 
+import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.planner.plan.physical.Effects;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
@@ -11,12 +14,13 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The session values that a plan fragment can read. Functions that need more are not in fragments.
  *
- * @param settings those of {@link #SETTINGS} that the session has
+ * @param settings those of {@link #settingsOf} that the session has
  */
 record SessionFacts(
     String user,
@@ -32,14 +36,25 @@ record SessionFacts(
           SettingDefinition.CATALOG_NAMES,
           SettingDefinition.DATE_STYLE,
           SettingDefinition.INTERVAL_STYLE,
-          SettingDefinition.BYTEA_OUTPUT,
+          SettingDefinition.BYTEA_OUTPUT);
+
+  /** Most sessions have no value for these, and asking then costs an exception. */
+  private static final List<String> TRIGRAM_SETTINGS =
+      List.of(
           "pg_trgm.similarity_threshold",
           "pg_trgm.word_similarity_threshold",
           "pg_trgm.strict_word_similarity_threshold");
 
-  static SessionFacts of(SessionView session) {
+  /** The settings that a plan may read. */
+  static List<String> settingsOf(PhysicalPlan plan) {
+    return Effects.callsFunction(plan, ContribFunction.class::isInstance)
+        ? Stream.concat(SETTINGS.stream(), TRIGRAM_SETTINGS.stream()).toList()
+        : SETTINGS;
+  }
+
+  static SessionFacts of(SessionView session, List<String> names) {
     Map<String, String> settings = new LinkedHashMap<>();
-    for (String name : SETTINGS) {
+    for (String name : names) {
       try {
         settings.put(name, session.settings().apply(name));
       } catch (DatabaseException e) {

@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.shard;
 
 import io.phenixdb.planner.advisor.Footprint;
 import io.phenixdb.planner.lowering.distribute.ShardSafety;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -36,7 +37,8 @@ record TaskMessage(
   /** Decodes the fragment; XX001 if it has an operator that may not run in a shard. */
   PhysicalPlan plan(Catalog catalog) {
     PhysicalPlan plan = FragmentCodecs.ALL.decode(PhysicalPlan.class, fragment, catalog);
-    for (PhysicalPlan operator : Footprint.operators(plan)) {
+    PhysicalPlan query = plan instanceof ModifyPlan.OfTable change ? change.input() : plan;
+    for (PhysicalPlan operator : Footprint.operators(query)) {
       if (!ShardSafety.allowsKind(operator)) {
         throw new DatabaseException(
             SqlState.DATA_CORRUPTED,

@@ -15,7 +15,10 @@ public enum ShardFunction implements ScalarFunction {
    * In a fragment. Argument: a constant position, from 1; that value of the gather, which the
    * coordinator has computed. It raises the error that computing the value has raised, if any.
    */
-  GATHER_VALUE(operator().varying(Stability.STATEMENT));
+  GATHER_VALUE(operator().varying(Stability.STATEMENT)),
+
+  /** In a fragment. The inverse of {@link #GLOBAL_ROW_ID}. */
+  LOCAL_ROW_ID(operator());
 
   private final Declaration declaration;
 

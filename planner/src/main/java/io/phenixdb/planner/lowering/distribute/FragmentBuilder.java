@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -43,6 +44,11 @@ final class FragmentBuilder {
   static ShardGather gather(
       PhysicalPlan plan, List<ShardGather.Route> routes, PlanningContext context) {
     FragmentBuilder builder = new FragmentBuilder(context);
+    if (plan instanceof ModifyPlan.OfTable change) {
+      long tableId = change.table().id();
+      Distribution distribution = requireNonNull(context.catalog().sharding().of(tableId));
+      builder.sources.put(tableId, new ShardGather.Source(change.table(), distribution));
+    }
     PhysicalPlan fragment = builder.fragment(plan);
     List<ShardGather.Route> bound = routes.stream().map(builder::route).toList();
     return new ShardGather(

@@ -16,6 +16,7 @@ import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -50,7 +51,10 @@ public final class FragmentPlanner {
       case PlannedStatement.Query query -> planner.cut(query);
       case PlannedStatement.Modification change ->
           new PlannedStatement.Modification(
-              (ModifyPlan) planner.cut(change.plan()), change.columns(), change.parameters());
+              (ModifyPlan) planner.cut(change.plan()),
+              change.columns(),
+              change.parameters(),
+              planner.inShard(change.plan()));
       case Command.CopyTo copy ->
           new Command.CopyTo(planner.cut(copy.query()), copy.file(), copy.format(), copy.options());
       default -> statement;
@@ -63,6 +67,13 @@ public final class FragmentPlanner {
 
   private PhysicalPlan cut(PhysicalPlan plan) {
     return gathered(place(plan));
+  }
+
+  private @Nullable ShardGather inShard(ModifyPlan plan) {
+    return plan instanceof ModifyPlan.OfTable change
+            && ModificationFragment.isConfinedToShard(change, context.catalog())
+        ? ModificationFragment.of(change, place(change.input()), context)
+        : null;
   }
 
   /** A plan that gives all rows of a placement at the coordinator. */

@@ -2,8 +2,10 @@ package io.phenixdb.planner.plan.command;
 
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A statement, planned: a query, a modification, an explanation, or a command. Immutable. */
 public sealed interface PlannedStatement
@@ -58,9 +60,23 @@ public sealed interface PlannedStatement
   record Query(PhysicalPlan plan, List<ResultColumn> columns, List<DataType> parameters)
       implements PlannedStatement {}
 
-  /** INSERT, UPDATE, DELETE, MERGE; {@code columns} are those of RETURNING, empty without it. */
-  record Modification(ModifyPlan plan, List<ResultColumn> columns, List<DataType> parameters)
-      implements PlannedStatement {}
+  /**
+   * INSERT, UPDATE, DELETE, MERGE; {@code columns} are those of RETURNING, empty without it.
+   *
+   * @param inShard the whole plan as a fragment, for executions whose routes select one shard; or
+   *     null
+   */
+  record Modification(
+      ModifyPlan plan,
+      List<ResultColumn> columns,
+      List<DataType> parameters,
+      @Nullable ShardGather inShard)
+      implements PlannedStatement {
+    /** One that runs at the coordinator. */
+    public Modification(ModifyPlan plan, List<ResultColumn> columns, List<DataType> parameters) {
+      this(plan, columns, parameters, null);
+    }
+  }
 
   /**
    * EXPLAIN: one VARCHAR column {@code plan}, a row a line (one row for JSON).

@@ -2,16 +2,21 @@ package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.Pipelined;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.CommitParty;
+import io.phenixdb.storage.transaction.CommitQueue;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A branch at its shard's leader, as the coordinator calls it. */
 @WireName("BranchService")
@@ -19,6 +24,16 @@ interface BranchService {
   /** Begins the branch; false if this node does not lead the shard. */
   @MethodId(1850027892)
   boolean begin(int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait);
+
+  /**
+   * Tries to {@link #begin}, for a write that follows in the same request.
+   *
+   * @param mayLag whether it may begin in an older snapshot
+   */
+  @Pipelined
+  @MethodId(2312)
+  void beginForWrite(
+      int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait, boolean mayLag);
 
   @MethodId(1861125188)
   Transaction transaction();
@@ -35,6 +50,15 @@ interface BranchService {
   @MethodId(1680089098)
   BatchCursor run(byte[] task, CompletableFuture<Void> unwanted);
 
+  /** As {@link Branch#write}. */
+  @MethodId(2313)
+  BranchWrite.@Nullable Result insert(BranchWrite.Insert insert, BranchWrite.Options options);
+
+  /** The same for an encoded {@link ShardTask}, which is cancelled when a future completes. */
+  @MethodId(2314)
+  BranchWrite.@Nullable Result modify(
+      byte[] task, CompletableFuture<Void> unwanted, BranchWrite.Options options);
+
   /**
    * Commits a transaction that has no other participant, and returns its timestamp.
    *
@@ -44,8 +68,35 @@ interface BranchService {
   @MethodId(-2056318074)
   long commitAlone(long catalogVersion, LongConsumer newerCatalog);
 
+  /** Enters the shard's {@link CommitQueue}; null while that is closed. */
+  @MethodId(2315)
+  CommitProtocol.@Nullable Vote propose(long intentId);
+
   /**
-   * Locks the shard's sequencer until {@link #log} or the end.
+   * Proposes and logs in one call, as the last participant.
+   *
+   * @param others the agreement of the other participants, which have proposed
+   * @return the intent, which they have to log too; null while the queue is closed
+   */
+  @MethodId(2316)
+  @Nullable Intent proposeAndLog(CommitProtocol.Agreement others);
+
+  /** Leaves the queue, because that of another participant is closed. */
+  @Pipelined
+  @MethodId(2317)
+  void withdraw();
+
+  /** Takes its place in the queue, for a commit that the coordinator validates. */
+  @Pipelined
+  @MethodId(2318)
+  void reserveTurn(long timestamp);
+
+  /** Waits for that place to come first, and then does as {@link #lock}. */
+  @MethodId(2319)
+  void awaitTurn(boolean validate);
+
+  /**
+   * Closes the queue, and locks the shard's sequencer until {@link #log} or the end.
    *
    * @param validate whether to validate at once, without the other participants
    */
@@ -61,7 +112,8 @@ interface BranchService {
   void validate(CommitParty others);
 
   /**
-   * Appends the intent and the branch to the log and unlocks. It completes when a quorum has them.
+   * Appends the intent and the branch to the log: at once if it is locked, or else after validating
+   * in its turn. It completes when a quorum has them.
    */
   @MethodId(2001991726)
   CompletableFuture<Void> log(Intent intent);
@@ -75,7 +127,7 @@ interface BranchService {
   @MethodId(2065183380)
   Intent lockAndLog(CommitProtocol.Agreement others);
 
-  /** Completes when a quorum has the intent of the next {@link #lockAndLog}. */
+  /** Completes when a quorum has the intent of {@link #lockAndLog} or {@link #proposeAndLog}. */
   @Pipelined
   @MethodId(-1936385282)
   CompletableFuture<Void> logged();

@@ -10,7 +10,9 @@ import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.ShardAccess;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -88,19 +91,44 @@ final class ClusterAccess implements ShardAccess {
                 shard,
                 leader ->
                     leader.equals(node.nodes().self())
-                        ? beginHere(shard, start, transaction)
+                        ? beginHere(shard, start, transaction, false)
                         : beginAt(leader, shard, start, transaction));
-    if (!start.readOnly()) {
-      holdsLocks = true;
-      tellCaller(service(branch));
-    }
+    return start.readOnly() ? branch : forWriting(branch);
+  }
+
+  private Branch forWriting(Branch branch) {
+    holdsLocks = true;
+    tellCaller(service(branch));
     return branch;
   }
 
+  @Override
+  public boolean snapshotsWait() {
+    return true;
+  }
+
+  @Override
+  public boolean takesWrites(int shard) {
+    return node.nodes().leader(shard) instanceof String leader && node.peers().isUpToDate(leader);
+  }
+
+  @Override
+  public Branch beginForWrite(
+      int shard, BranchOperations.Start start, Branches transaction, boolean mayLag) {
+    String leader = node.nodes().leader(shard);
+    Branch branch = null;
+    if (node.nodes().self().equals(leader)) {
+      branch = beginHere(shard, start, transaction, mayLag);
+    } else if (leader != null) {
+      branch = beginWithWrite(leader, shard, start, transaction, mayLag);
+    }
+    return branch != null ? forWriting(branch) : begin(shard, start, transaction);
+  }
+
   private @Nullable Branch beginHere(
-      int shard, BranchOperations.Start start, Branches transaction) {
+      int shard, BranchOperations.Start start, Branches transaction, boolean mayLag) {
     HostedBranch hosted = new HostedBranch(node);
-    if (!hosted.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
+    if (!hosted.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock, mayLag)) {
       return null;
     }
     services.put(shard, hosted);
@@ -109,20 +137,50 @@ final class ClusterAccess implements ShardAccess {
 
   private @Nullable Branch beginAt(
       String leader, int shard, BranchOperations.Start start, Branches transaction) {
+    ConstraintRows rows = transaction.scope(shard).rows();
+    return connect(
+        leader,
+        transaction,
+        conversation ->
+            conversation.service(BranchService.class).begin(shard, start, rows, this::awaitLock)
+                ? new RemoteBranch(shard, conversation, transaction::catalog, true)
+                : null);
+  }
+
+  /** Sends nothing yet. */
+  private @Nullable Branch beginWithWrite(
+      String leader,
+      int shard,
+      BranchOperations.Start start,
+      Branches transaction,
+      boolean mayLag) {
+    ConstraintRows rows = transaction.scope(shard).rows();
+    return connect(
+        leader,
+        transaction,
+        conversation -> {
+          if (conversation.peerRevision() < BranchWrite.REVISION) {
+            return null;
+          }
+          conversation
+              .service(BranchService.class)
+              .beginForWrite(shard, start, rows, this::awaitLock, mayLag);
+          return new RemoteBranch(shard, conversation, transaction::catalog, false);
+        });
+  }
+
+  /**
+   * The branch that a function begins on another node; null if it does not, or the node is lost.
+   */
+  private @Nullable Branch connect(
+      String leader, Branches transaction, Function<Conversation, @Nullable RemoteBranch> begin) {
     Conversation conversation = node.rpc().open(leader, BranchService.class);
     conversation.useCatalog(transaction::catalog);
-    BranchService service = conversation.service(BranchService.class);
     RemoteBranch branch = null;
     try {
-      if (service.begin(shard, start, transaction.scope(shard).rows(), this::awaitLock)) {
-        branch =
-            new RemoteBranch(
-                shard,
-                conversation,
-                service.transaction(),
-                service.operations(),
-                transaction::catalog);
-        services.put(shard, service);
+      branch = begin.apply(conversation);
+      if (branch != null) {
+        services.put(branch.shard(), conversation.service(BranchService.class));
         conversations.add(conversation);
         idle.add(branch);
       }
@@ -213,10 +271,15 @@ final class ClusterAccess implements ShardAccess {
   @Override
   public long commit(Commit commit) {
     long timestamp = new ClusterCommit(node, commit, this::service).run();
+    commit.participants().forEach(branch -> committed(branch, timestamp));
+    return timestamp;
+  }
+
+  @Override
+  public void committed(Branch branch, long timestamp) {
     node.snapshots().committed(timestamp);
     committed = true;
-    commit.participants().forEach(branch -> services.remove(branch.shard()));
-    return timestamp;
+    services.remove(branch.shard());
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.table.state.HybridClock;
 import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.transaction.PointLookup;
+import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.ShardAccess;
 import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
@@ -60,6 +61,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final ClusterSnapshots snapshots = new ClusterSnapshots(this);
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
   private final RemoteLookups lookups = new RemoteLookups(this);
+  private final KeyProbes probes = new KeyProbes(this);
+  private final RemoteSequences sequences = new RemoteSequences(this);
   private final ClusterExports exports = new ClusterExports(this);
   private final IntentRecovery recovery = new IntentRecovery(this);
   private final DeadlockDetector deadlocks = new DeadlockDetector(this);
@@ -240,6 +243,20 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   public PointLookup.@Nullable Found lookUpRemotely(
       int shard, PointLookup lookup, ColumnVector[] key) {
     return home().recorder() == null ? lookups.lookUp(shard, lookup, key) : null;
+  }
+
+  @Override
+  public KeyProbes probing() {
+    return probes;
+  }
+
+  @Override
+  public @Nullable Long useSequence(SequenceUse use) {
+    return sequences.use(use);
+  }
+
+  RemoteSequences sequences() {
+    return sequences;
   }
 
   RemoteLookups lookups() {

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  * The three rounds of a commit across shards, of which only the second needs consensus. It has no
  * threads and no clock, so it also runs in simulated time.
  *
- * <p>No participant logs before all are locked. The last one to lock can therefore log at once,
- * which saves a round trip. A coordinator uses either {@link #lockAndLog}, or {@link #lock} and
+ * <p>No participant logs before all have voted. The last one to vote can therefore log at once,
+ * which saves a round trip. A coordinator uses either {@link #voteAndLog}, or {@link #vote} and
  * {@link #log}.
  *
  * @param participants in the order of their shards
@@ -30,16 +30,14 @@ public record CommitProtocol(List<? extends Participant> participants) {
     /** Whether it is on the coordinator's node. */
     boolean isLocal();
 
-    /** Locks the shard's sequencer. */
-    CompletableFuture<Vote> lock(long intentId);
+    /** Proposes a timestamp, below which later commits of the shard wait for this one. */
+    CompletableFuture<Vote> vote(long intentId);
 
-    /**
-     * Appends the intent and its part to the log and unlocks. It completes when a quorum has them.
-     */
+    /** Appends the intent and its part to the log. It completes when a quorum has them. */
     CompletableFuture<Void> log(Intent intent);
 
-    /** Locks, adds its vote to the agreement of all others, and logs, in one request. */
-    CompletableFuture<Logging> lockAndLog(Agreement others);
+    /** Adds its vote to the agreement of all others, and logs, in one request. */
+    CompletableFuture<Logging> voteAndLog(Agreement others);
 
     /**
      * Says that all participants have logged.
@@ -50,7 +48,7 @@ public record CommitProtocol(List<? extends Participant> participants) {
   }
 
   /**
-   * What a locked participant tells the coordinator.
+   * What a participant tells the coordinator.
    *
    * @param timestamp the least at which it can commit
    * @param decidedThrough as {@link
@@ -58,7 +56,7 @@ public record CommitProtocol(List<? extends Participant> participants) {
    */
   public record Vote(long timestamp, long catalogVersion, long decidedThrough) {}
 
-  /** What the locked participants have agreed on. */
+  /** What the participants have agreed on. */
   public record Agreement(Intent intent, long catalogVersion) {
     /** With one more participant. The largest vote is the commit timestamp. */
     public Agreement with(int shard, Vote vote) {
@@ -80,15 +78,15 @@ public record CommitProtocol(List<? extends Participant> participants) {
    */
   public record Logging(Intent intent, CompletableFuture<Void> logged) {}
 
-  /** Round 1: locks one participant after the other. */
-  public CompletableFuture<Agreement> lock(long intentId) {
+  /** Round 1: asks one participant after the other. */
+  public CompletableFuture<Agreement> vote(long intentId) {
     CompletableFuture<Agreement> agreed =
         CompletableFuture.completedFuture(new Agreement(new Intent(intentId, 0, Map.of()), 0));
     for (Participant participant : participants) {
       agreed =
           agreed.thenCompose(earlier ->
               participant
-                  .lock(intentId)
+                  .vote(intentId)
                   .thenApply(vote -> earlier.with(participant.shard(), vote)));
     }
     return agreed;
@@ -105,13 +103,13 @@ public record CommitProtocol(List<? extends Participant> participants) {
    *
    * @param validation given the participants' catalog version before any logs
    */
-  public CompletableFuture<Logging> lockAndLog(long intentId, LongConsumer validation) {
+  public CompletableFuture<Logging> voteAndLog(long intentId, LongConsumer validation) {
     CommitProtocol others = new CommitProtocol(participants.subList(0, participants.size() - 1));
     return others
-        .lock(intentId)
+        .vote(intentId)
         .thenCompose(agreement -> {
           validation.accept(agreement.catalogVersion());
-          return participants.getLast().lockAndLog(agreement);
+          return participants.getLast().voteAndLog(agreement);
         })
         .thenApply(last ->
             new Logging(last.intent(), all(last.logged(), others.log(last.intent()).logged())));

@@ -2,17 +2,17 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.shard.replication.Intent;
-import io.phenixdb.storage.table.state.QuorumWait;
-import io.phenixdb.storage.transaction.BranchCommit;
+import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.CommitParty;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.LocalBranch;
@@ -28,9 +28,11 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   private final ClusterNode node;
   private final CompletableFuture<Void> logged = new CompletableFuture<>();
   private @Nullable Begun begun;
-  private @Nullable BranchCommit commit;
-  private ShardParticipant.@Nullable Pending pending;
-  private BranchCommit.@Nullable Appended appended;
+  private @Nullable HostedCommit commit;
+
+  /** The intent that it logs, until the coordinator says that it is committed. */
+  private @Nullable Intent undecided;
+
   private boolean released;
 
   /** The coordinator's way to wait. */
@@ -43,6 +45,20 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     @Override
     public boolean hasTimeout() {
       return branch().areWaitsTimed();
+    }
+  }
+
+  private record Snapshots(ShardParticipant participant, long term)
+      implements LocalBranch.SnapshotSource {
+    @Override
+    public CatalogVersion await(BranchOperations.Snapshot snapshot) {
+      participant.awaitSnapshot(snapshot.timestamp(), term);
+      return participant.catalogOf(snapshot);
+    }
+
+    @Override
+    public long newestComplete(BranchOperations.Snapshot snapshot) {
+      return participant.newestComplete(snapshot.timestamp(), term);
     }
   }
 
@@ -60,6 +76,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
         () -> hosted.begun == null ? node.catalog() : hosted.branch().catalog());
     conversation.reportStatus(() ->
         hosted.begun == null || hosted.commit != null ? 0 : hosted.branch().status().packed());
+    conversation.keepThreadWhile(() -> hosted.commit != null && hosted.commit.isLocked());
     return hosted;
   }
 
@@ -74,23 +91,36 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   @Override
   public boolean begin(
       int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait) {
+    return begin(shard, start, rows, wait, false);
+  }
+
+  @Override
+  public void beginForWrite(
+      int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait, boolean mayLag) {
+    try {
+      var _ = begin(shard, start, rows, wait, mayLag);
+    } catch (DatabaseException e) {
+      // The write says that the branch has not begun, and an ordinary begin raises the error.
+    }
+  }
+
+  /** As the other {@code begin}, with the argument of {@link #beginForWrite}. */
+  boolean begin(
+      int shard, BranchOperations.Start start, ConstraintRows rows, LockWait wait, boolean mayLag) {
     ShardParticipant participant = node.participant(shard);
     if (participant == null || !participant.leads()) {
       return false;
     }
     try {
-      long term = participant.term();
+      Snapshots snapshots = new Snapshots(participant, participant.term());
       LocalBranch branch =
           new LocalBranch(
               shard,
               participant.system(),
-              start,
-              snapshot -> {
-                participant.awaitSnapshot(snapshot.timestamp(), term);
-                return participant.catalogOf(snapshot);
-              });
+              mayLag ? start.at(snapshots.newestComplete(start.snapshot())) : start,
+              snapshots);
       branch.setScope(node.coordinator().scope(branch, rows));
-      begun = new Begun(participant, term, branch, wait);
+      begun = new Begun(participant, snapshots.term(), branch, wait);
       return true;
     } catch (DatabaseException e) {
       if (participant.leads()) {
@@ -112,104 +142,146 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   @Override
   public void setCaller(String caller, boolean ofOneStatement) {
-    transaction().setCaller(new NamedCaller(caller), new Wait(), ofOneStatement);
+    if (begun != null) {
+      transaction().setCaller(new NamedCaller(caller), new Wait(), ofOneStatement);
+    }
   }
 
   @Override
   public BatchCursor run(byte[] task, CompletableFuture<Void> unwanted) {
-    ShardTask decoded = node.tasks().decode(task, branch().catalog());
-    var unused = unwanted.whenComplete((_, _) -> decoded.cancel());
-    return branch().run(decoded);
+    return branch().run(decode(task, unwanted));
   }
 
-  /** No other term can begin on this node while the sequencer is locked. */
-  private BranchCommit lockSequencer() {
-    BranchCommit locking = new BranchCommit(branch());
-    commit = locking;
-    boolean locked = false;
-    while (!locked) {
-      locked = locking.tryLock(ShardParticipant.POLL_MILLIS);
-      begun().participant().requireProgress(begun().term());
+  private ShardTask decode(byte[] task, CompletableFuture<Void> unwanted) {
+    ShardTask decoded = node.tasks().decode(task, branch().catalog());
+    var unused = unwanted.whenComplete((_, _) -> decoded.cancel());
+    return decoded;
+  }
+
+  @Override
+  public BranchWrite.@Nullable Result insert(
+      BranchWrite.Insert insert, BranchWrite.Options options) {
+    return begun == null ? null : write(insert, options);
+  }
+
+  @Override
+  public BranchWrite.@Nullable Result modify(
+      byte[] task, CompletableFuture<Void> unwanted, BranchWrite.Options options) {
+    return begun == null ? null : write(new BranchWrite.Task(decode(task, unwanted)), options);
+  }
+
+  /** The coordinator commits a write whose constraints may need other shards. */
+  private BranchWrite.Result write(BranchWrite write, BranchWrite.Options options) {
+    BranchWrite.Result result = branch().write(write, options);
+    Long commitsUnder = options.commitsUnder();
+    Branch.Status status = branch().status();
+    if (commitsUnder == null
+        || result.output().isEmpty()
+        || !status.writes()
+        || status.constrained()
+        || status.traced()) {
+      return result;
     }
-    return locking;
+    return tryCommit(commitsUnder) instanceof Long timestamp
+        ? new BranchWrite.Result(result.output(), timestamp)
+        : result;
+  }
+
+  /** Null if the branch stays as it is, for an ordinary commit that also reports any conflict. */
+  private @Nullable Long tryCommit(long catalogVersion) {
+    HostedCommit attempt = commit();
+    try {
+      if (attempt.tryCommitAlone(catalogVersion) instanceof Long timestamp) {
+        release();
+        return timestamp;
+      }
+    } catch (DatabaseException e) {
+      if (!attempt.wasRefused()) {
+        release();
+        throw e;
+      }
+    }
+    commit = null;
+    return null;
+  }
+
+  private HostedCommit commit() {
+    if (commit == null) {
+      commit = new HostedCommit(node, begun().participant(), begun().term(), branch());
+    }
+    return commit;
   }
 
   @Override
   public long commitAlone(long catalogVersion, LongConsumer newerCatalog) {
-    CompletableFuture<Void> applied;
-    long timestamp;
-    try {
-      BranchCommit locked = lockSequencer();
-      long version = locked.settle();
-      if (version != catalogVersion) {
-        newerCatalog.accept(version);
-      }
-      locked.validate(CommitParty.NONE);
-      timestamp = announce(0);
-      applied = append(timestamp, null);
-    } finally {
-      unlock();
-    }
-    while (!QuorumWait.completes(applied, QuorumWait.LIMIT_MILLIS)) {
-      try {
-        begun().participant().requireProgress(begun().term());
-      } catch (DatabaseException e) {
-        throw ClusterCommit.inDoubt(e);
-      }
-    }
-    QuorumWait.join(applied);
+    long timestamp = commit().commitAlone(catalogVersion, newerCatalog);
     release();
     return timestamp;
   }
 
   @Override
-  public CommitProtocol.Vote lock(long intentId, boolean validate) {
-    long catalogVersion = lockSequencer().settle();
-    if (validate) {
-      validate(CommitParty.NONE);
-    }
-    return new CommitProtocol.Vote(
-        announce(intentId),
-        catalogVersion,
-        begun().participant().commits().ledger().decidedThrough());
+  public CommitProtocol.@Nullable Vote propose(long intentId) {
+    return commit().propose(intentId);
   }
 
-  private long announce(long intentId) {
-    pending = begun().participant().announce(requireNonNull(commit), intentId);
-    return pending.timestamp();
+  @Override
+  public @Nullable Intent proposeAndLog(CommitProtocol.Agreement others) {
+    return propose(others.intent().id()) instanceof CommitProtocol.Vote vote
+        ? logAsLast(others, vote)
+        : null;
+  }
+
+  @Override
+  public void withdraw() {
+    commit().withdraw();
+  }
+
+  @Override
+  public void reserveTurn(long timestamp) {
+    commit().reserveTurn(timestamp);
+  }
+
+  @Override
+  public void awaitTurn(boolean validate) {
+    commit().awaitTurn(validate);
+  }
+
+  @Override
+  public CommitProtocol.Vote lock(long intentId, boolean validate) {
+    return commit().lock(intentId, validate);
   }
 
   @Override
   public CommitParty party() {
-    return requireNonNull(commit).party();
+    return commit().steps().party();
   }
 
   @Override
   public void validate(CommitParty others) {
-    requireNonNull(commit).validate(others);
+    commit().steps().validate(others);
   }
 
   @Override
   public CompletableFuture<Void> log(Intent intent) {
+    undecided = intent;
     begun().participant().commits().completeWhenLogged(intent, logged);
-    try {
-      var unused =
-          append(intent.timestamp(), intent.toRecord())
-              .exceptionally(failure -> {
-                logged.completeExceptionally(failure);
-                return null;
-              });
-    } catch (RuntimeException e) {
-      logged.completeExceptionally(e);
-    } finally {
-      unlock();
-    }
+    var unused =
+        applied()
+            .exceptionally(failure -> {
+              logged.completeExceptionally(failure);
+              return null;
+            });
+    commit().log(intent);
     return logged;
   }
 
   @Override
   public Intent lockAndLog(CommitProtocol.Agreement others) {
-    Intent intent = others.with(branch().shard(), lock(others.intent().id(), true)).intent();
+    return logAsLast(others, lock(others.intent().id(), true));
+  }
+
+  private Intent logAsLast(CommitProtocol.Agreement others, CommitProtocol.Vote vote) {
+    Intent intent = others.with(branch().shard(), vote).intent();
     var unused = log(intent);
     return intent;
   }
@@ -219,32 +291,16 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     return logged;
   }
 
-  private CompletableFuture<Void> append(long timestamp, @Nullable LogRecord intent) {
-    CompletableFuture<Void> settled = requireNonNull(pending).settled();
-    BranchCommit.Appended flight = requireNonNull(commit).append(timestamp, intent);
-    appended = flight;
-    var unused = flight.settled().thenRun(() -> settled.complete(null));
-    return flight.applied();
-  }
-
-  private void unlock() {
-    if (pending != null && appended == null) {
-      pending.settled().complete(null);
-    }
-    if (commit != null) {
-      commit.unlock();
-    }
-  }
-
   @Override
   public void commit(Intent intent) {
+    undecided = null;
     release();
     var unused = begun().participant().commits().decide(intent, true);
   }
 
   @Override
   public CompletableFuture<Void> applied() {
-    return requireNonNull(appended).applied();
+    return commit().applied();
   }
 
   @Override
@@ -259,11 +315,16 @@ final class HostedBranch implements BranchService, Conversation.Owned {
       return;
     }
     released = true;
-    unlock();
-    if (appended == null) {
+    if (commit == null) {
       branch().end();
-    } else {
-      var unused = appended.settled().thenRun(branch()::end);
+      return;
+    }
+    var unused = commit.end().thenRun(branch()::end);
+    if (undecided instanceof Intent intent) {
+      // Later commits of the shard wait for the decision.
+      ShardParticipant participant = begun.participant();
+      unused =
+          logged.thenRunAsync(() -> node.recovery().decideNow(participant, intent), node.threads());
     }
   }
 }

@@ -34,7 +34,11 @@ final class IntentRecovery {
     PENDING,
     UNREACHABLE,
     FORGOTTEN,
-    ABORTED
+    ABORTED;
+
+    boolean isOpen() {
+      return this == PENDING || this == UNREACHABLE;
+    }
   }
 
   /** The oldest undecided intent of a shard. */
@@ -65,6 +69,11 @@ final class IntentRecovery {
     }
   }
 
+  /** Makes one attempt to decide a logged intent whose coordinator has given up. */
+  void decideNow(ShardParticipant participant, Intent intent) {
+    var _ = decide(participant, intent);
+  }
+
   private Watch watch(ShardParticipant participant, Intent oldest) {
     if (watches.get(participant.shard()) instanceof Watch known
         && known.intentId() == oldest.id()) {
@@ -76,25 +85,32 @@ final class IntentRecovery {
     return fresh;
   }
 
-  /**
-   * Nobody forgets a commit before this shard has logged its decision, so FORGOTTEN means aborted.
-   */
   private void decide(ShardParticipant participant, List<Intent> undecided, Watch watch) {
     try {
       for (Intent intent : undecided) {
-        Finding finding = inquire(intent);
+        Finding finding = decide(participant, intent);
         if (intent.id() == watch.intentId()) {
           participant.setStalled(
               finding == Finding.UNREACHABLE && watch.ageMillis() >= QuorumWait.LIMIT_MILLIS);
         }
-        if (finding == Finding.PENDING || finding == Finding.UNREACHABLE) {
+        if (finding.isOpen()) {
           return;
         }
-        var unused = participant.commits().decide(intent, finding == Finding.COMMITTED);
       }
     } finally {
       watch.busy().set(false);
     }
+  }
+
+  /**
+   * Nobody forgets a commit before this shard has logged its decision, so FORGOTTEN means aborted.
+   */
+  private Finding decide(ShardParticipant participant, Intent intent) {
+    Finding finding = inquire(intent);
+    if (!finding.isOpen()) {
+      var unused = participant.commits().decide(intent, finding == Finding.COMMITTED);
+    }
+    return finding;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.CommitLedger;
 import io.phenixdb.storage.shard.replication.Intent;
 import io.phenixdb.storage.transaction.PointLookup;
+import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,6 +71,14 @@ interface PeerService {
   @MethodId(2302)
   RemoteLookups.Reply lookUp(PointLookup lookup, int[] shards, Batch keys);
 
+  /** As {@link KeyProbes#answer}, for each probe. */
+  @MethodId(2303)
+  List<Boolean> areKeysFree(List<KeyProbes.Probe> probes);
+
+  /** The result of each use, or null, from the leader of shard 0. */
+  @MethodId(2304)
+  List<@Nullable Long> useSequences(List<SequenceUse> uses);
+
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
@@ -113,6 +122,16 @@ interface PeerService {
     @Override
     public RemoteLookups.Reply lookUp(PointLookup lookup, int[] shards, Batch keys) {
       return node.lookups().answer(lookup, shards, keys);
+    }
+
+    @Override
+    public List<Boolean> areKeysFree(List<KeyProbes.Probe> probes) {
+      return probes.stream().map(node.probing()::answer).toList();
+    }
+
+    @Override
+    public List<@Nullable Long> useSequences(List<SequenceUse> uses) {
+      return node.sequences().answer(uses);
     }
 
     @Override

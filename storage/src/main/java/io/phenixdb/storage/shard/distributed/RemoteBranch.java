@@ -6,22 +6,56 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.BranchWrite;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A branch on another node, as its coordinator holds it. */
-record RemoteBranch(
-    int shard,
-    Conversation conversation,
-    Transaction transaction,
-    BranchOperations operations,
-    Supplier<CatalogVersion> catalog)
-    implements Branch {
-  private static final long CANCEL_POLL_MILLIS = 100;
+final class RemoteBranch implements Branch {
+  private final int shard;
+  private final Conversation conversation;
+  private final BranchService service;
+  private final Transaction transaction;
+  private final BranchOperations operations;
+  private final Supplier<CatalogVersion> catalog;
+
+  /** False until the first write of a branch that begins with it has been answered. */
+  private boolean confirmed;
+
+  RemoteBranch(
+      int shard, Conversation conversation, Supplier<CatalogVersion> catalog, boolean confirmed) {
+    this.shard = shard;
+    this.conversation = conversation;
+    this.service = conversation.service(BranchService.class);
+    this.transaction = service.transaction();
+    this.operations = service.operations();
+    this.catalog = catalog;
+    this.confirmed = confirmed;
+  }
+
+  Conversation conversation() {
+    return conversation;
+  }
+
+  @Override
+  public int shard() {
+    return shard;
+  }
+
+  @Override
+  public Transaction transaction() {
+    return transaction;
+  }
+
+  @Override
+  public BranchOperations operations() {
+    return operations;
+  }
 
   @Override
   public Status status() {
@@ -32,13 +66,12 @@ record RemoteBranch(
   @Override
   public BatchCursor run(ShardTask task) {
     CompletableFuture<Void> unwanted = new CompletableFuture<>();
-    BatchCursor rows =
-        conversation.service(BranchService.class).run(task.encode(catalog.get()), unwanted);
+    BatchCursor rows = service.run(task.encode(catalog.get()), unwanted);
     conversation.flush();
-    watch(task, unwanted);
     return new BatchCursor() {
       @Override
       public @Nullable Batch next() {
+        watch(task, unwanted);
         return rows.next();
       }
 
@@ -50,13 +83,36 @@ record RemoteBranch(
     };
   }
 
-  /** The statement's thread cannot look for a cancellation while it waits for rows. */
+  /** Passes the cancellation of a statement on while its thread waits for a task. */
   private void watch(ShardTask task, CompletableFuture<Void> unwanted) {
-    if (task.isCancelled()) {
-      unwanted.complete(null);
-    } else if (!unwanted.isDone() && !isLost()) {
-      CompletableFuture.delayedExecutor(CANCEL_POLL_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(() -> watch(task, unwanted));
+    conversation.whileWaiting(() -> {
+      if (task.isCancelled()) {
+        unwanted.complete(null);
+      }
+    });
+  }
+
+  @Override
+  public BranchWrite.@Nullable Result write(BranchWrite write, BranchWrite.Options options) {
+    boolean wasLost = isLost();
+    boolean begins = !confirmed;
+    confirmed = true;
+    try {
+      return switch (write) {
+        case BranchWrite.Insert insert -> service.insert(insert, options);
+        case BranchWrite.Task(ShardTask task) -> {
+          CompletableFuture<Void> unwanted = new CompletableFuture<>();
+          watch(task, unwanted);
+          yield service.modify(task.encode(catalog.get()), unwanted, options);
+        }
+      };
+    } catch (DatabaseException e) {
+      if (options.commitsUnder() != null && !wasLost && conversation.wasCutOff()) {
+        throw ClusterCommit.inDoubt(e);
+      } else if (begins && isLost() && e.state() != SqlState.QUERY_CANCELED) {
+        return null;
+      }
+      throw e;
     }
   }
 

@@ -14,40 +14,22 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads single rows at the leaders of their shards, in one request and without a transaction. One
- * request for each node and kind of lookup is in flight; the keys that sessions bring meanwhile
- * form the next. Any failure or delay leaves the key to an ordinary transaction. Thread-safe.
+ * Reads single rows at the leaders of their shards, without a transaction. One request serves many
+ * sessions. Any failure or delay leaves the key to an ordinary transaction. Thread-safe.
  */
 final class RemoteLookups {
-  private static final int MAX_KEYS = 256;
   private static final long MAX_REPLY_BYTES = 1 << 20;
 
-  /** A lookup cannot be cancelled, so it does not wait long. */
-  private static final long WAIT_MILLIS = 100;
-
-  /** A node that has failed, or runs release 7e9813f1, is not asked for so long. */
-  private static final long BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   private final ClusterNode node;
-  private final Map<String, Long> failedNanos = new ConcurrentHashMap<>();
-
-  /** Has an entry while a sender runs. Guarded by itself. */
-  private final Map<Route, List<Waiter>> waiting = new HashMap<>();
+  private final RequestBatches<Route, Key, PointLookup.Found> requests;
 
   private record Route(String leader, PointLookup lookup) {}
 
-  private record Waiter(
-      int shard, ColumnVector[] key, CompletableFuture<PointLookup.@Nullable Found> result) {}
+  private record Key(int shard, ColumnVector[] values) {}
 
   /**
    * The reply for some keys.
@@ -60,80 +42,34 @@ final class RemoteLookups {
 
   RemoteLookups(ClusterNode node) {
     this.node = node;
+    this.requests = new RequestBatches<>(node.threads(), this::send);
   }
 
   PointLookup.@Nullable Found lookUp(int shard, PointLookup lookup, ColumnVector[] key) {
     String leader = node.nodes().leader(shard);
-    if (leader == null
-        || leader.equals(node.nodes().self())
-        || (failedNanos.get(leader) instanceof Long failed
-            && System.nanoTime() - failed < BACKOFF_NANOS)) {
-      return null;
-    }
-    Waiter waiter = new Waiter(shard, key, new CompletableFuture<>());
-    try {
-      return enqueue(new Route(leader, lookup), waiter)
-          ? waiter.result.get(WAIT_MILLIS, TimeUnit.MILLISECONDS)
-          : null;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return null;
-    } catch (ExecutionException | TimeoutException e) {
-      return null;
-    }
+    return leader == null || leader.equals(node.nodes().self()) || !node.peers().isUpToDate(leader)
+        ? null
+        : RequestBatches.await(requests.submit(new Route(leader, lookup), new Key(shard, key)));
   }
 
-  private boolean enqueue(Route route, Waiter waiter) {
-    synchronized (waiting) {
-      List<Waiter> next =
-          waiting.computeIfAbsent(
-              route,
-              _ -> {
-                node.threads().execute(() -> sendAll(route));
-                return new ArrayList<>();
-              });
-      return next.size() < MAX_KEYS && next.add(waiter);
-    }
-  }
-
-  private List<Waiter> take(Route route) {
-    synchronized (waiting) {
-      List<Waiter> taken = Objects.requireNonNull(waiting.remove(route));
-      if (!taken.isEmpty()) {
-        waiting.put(route, new ArrayList<>());
-      }
-      return taken;
-    }
-  }
-
-  private void sendAll(Route route) {
-    for (List<Waiter> waiters = take(route); !waiters.isEmpty(); waiters = take(route)) {
-      try {
-        send(route, waiters);
-      } catch (RuntimeException | OutOfMemoryError e) {
-        failedNanos.put(route.leader, System.nanoTime());
-        waiters.forEach(waiter -> waiter.result.complete(null));
-      }
-    }
-  }
-
-  private void send(Route route, List<Waiter> waiters) {
-    Rows keys = new Rows();
-    waiters.forEach(waiter -> keys.add(waiter.key, 0));
-    int[] shards = waiters.stream().mapToInt(Waiter::shard).toArray();
-    Reply reply =
-        node.peers().ask(route.leader, peer -> peer.lookUp(route.lookup, shards, keys.build()));
+  private List<PointLookup.@Nullable Found> send(Route route, List<Key> keys) {
+    Rows values = new Rows();
+    int[] shards = new int[keys.size()];
     for (int i = 0; i < shards.length; i++) {
-      int position = reply.positions[i];
-      waiters
-          .get(i)
-          .result
-          .complete(
-              position == PointReader.UNDECIDED
-                  ? null
-                  : new PointLookup.Found(
-                      reply.rows, position, position < 0 ? Tier.HOT : reply.tiers.get(position)));
+      shards[i] = keys.get(i).shard;
+      values.add(keys.get(i).values, 0);
     }
+    Reply reply =
+        node.peers().ask(route.leader, peer -> peer.lookUp(route.lookup, shards, values.build()));
+    List<PointLookup.@Nullable Found> found = new ArrayList<>();
+    for (int position : reply.positions) {
+      Tier tier = position < 0 ? Tier.HOT : reply.tiers.get(position);
+      found.add(
+          position == PointReader.UNDECIDED
+              ? null
+              : new PointLookup.Found(reply.rows, position, tier));
+    }
+    return found;
   }
 
   /** Answers another node. */

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.shard.replication.CommitLedger;
 import io.phenixdb.storage.shard.replication.DistributedCommits;
 import io.phenixdb.storage.shard.replication.Intent;
@@ -12,12 +13,14 @@ import io.phenixdb.storage.table.state.HybridClock;
 import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.transaction.BranchCommit;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.CommitQueue;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +50,18 @@ final class ShardParticipant {
   private CompletableFuture<?> ceilingRequest = CompletableFuture.completedFuture(null);
 
   /**
-   * A commit that has locked the sequencer, and is neither applied nor given up.
+   * A commit that has proposed a timestamp, and is neither applied nor given up.
    *
    * @param intentId 0 if no other shard takes part
+   * @param ticket null if it has locked the sequencer instead
    */
   record Pending(
-      long timestamp, long intentId, boolean changesCatalog, CompletableFuture<Void> settled) {}
+      long timestamp,
+      long intentId,
+      boolean changesCatalog,
+      boolean receivesRows,
+      CommitQueue.@Nullable Ticket ticket,
+      CompletableFuture<Void> settled) {}
 
   ShardParticipant(int shard, LocalReplica replica, HybridClock clock) {
     this.shard = shard;
@@ -113,7 +122,8 @@ final class ShardParticipant {
     }
   }
 
-  private void await(CompletableFuture<?> future, long term) {
+  /** Waits for a future for as long as this shard makes progress in a term. */
+  void await(CompletableFuture<?> future, long term) {
     while (!QuorumWait.completes(future, POLL_MILLIS)) {
       requireProgress(term);
       RemoteWait.check();
@@ -124,15 +134,42 @@ final class ShardParticipant {
    * Proposes a timestamp for a commit that has locked the sequencer. The caller settles the result.
    */
   synchronized Pending announce(BranchCommit commit, long intentId) {
+    long timestamp = commit.timestampAbove(clock.now());
+    clock.observe(timestamp);
+    return register(commit, intentId, timestamp, null);
+  }
+
+  /** Enters a commit into the queue; null while that is closed. The caller settles the result. */
+  synchronized @Nullable Pending enter(BranchCommit commit, long intentId, Executor threads) {
+    return commit.queue().tryEnter(() -> propose(commit), threads)
+            instanceof CommitQueue.Ticket ticket
+        ? register(commit, intentId, ticket.timestamp(), ticket)
+        : null;
+  }
+
+  /**
+   * A microsecond has more timestamps than there can be shards, so no two shards propose the same.
+   */
+  private long propose(BranchCommit commit) {
+    long micros = CommitTimestamp.micros(Math.max(clock.now(), commit.floor()));
+    long timestamp = CommitTimestamp.ofMicros(micros + 1) + shard;
+    clock.observe(timestamp);
+    return timestamp;
+  }
+
+  private Pending register(
+      BranchCommit commit, long intentId, long timestamp, CommitQueue.@Nullable Ticket ticket) {
+    CompletableFuture<Void> settled = new CompletableFuture<>();
     Pending announced =
         new Pending(
-            commit.timestampAbove(clock.now()),
+            timestamp,
             intentId,
             commit.changesCatalog(),
-            new CompletableFuture<>());
-    clock.observe(announced.timestamp());
-    pending.put(announced.timestamp(), announced);
-    var unused = announced.settled().thenRun(() -> pending.remove(announced.timestamp()));
+            commit.hasReceivedRows(),
+            ticket,
+            settled);
+    pending.put(timestamp, announced);
+    var unused = settled.thenRun(() -> pending.remove(timestamp));
     return announced;
   }
 
@@ -144,11 +181,24 @@ final class ShardParticipant {
 
   /** Waits until this leader has applied every commit that a snapshot will ever contain. */
   void awaitSnapshot(long snapshot, long term) {
-    List<Pending> earlier = pendingIn(snapshot);
+    List<Pending> earlier = isComplete(snapshot) ? List.of() : pendingIn(snapshot);
     awaitCeiling(snapshot, term);
     earlier.forEach(commit -> await(commit.settled(), term));
     requireTerm(term);
     markComplete(snapshot);
+  }
+
+  /** As {@link LocalBranch.SnapshotSource#newestComplete}. */
+  long newestComplete(long snapshot, long term) {
+    awaitCeiling(snapshot, term);
+    long complete = snapshot;
+    for (Pending commit : pendingIn(snapshot)) {
+      if (commit.changesCatalog()) {
+        return snapshot;
+      }
+      complete = Math.min(complete, commit.timestamp() - 1);
+    }
+    return Math.min(snapshot, Math.max(complete, state().published().timestamp()));
   }
 
   /** Waits until no later leader can commit at or below a timestamp. */
@@ -222,16 +272,36 @@ final class ShardParticipant {
    * leader may have made.
    */
   boolean servesNewest() {
+    if (!holdsLease()) {
+      return false;
+    }
+    for (Pending commit : pending.values()) {
+      if (commit.intentId() != 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether it leads, and no later leader can have committed anything yet. */
+  boolean holdsLease() {
     long term = commits().leadingTerm();
-    return leads()
-        && isUnderCeiling(clock.now())
-        && commits().leadingTerm() == term
-        && pending.values().stream().allMatch(commit -> commit.intentId() == 0);
+    return leads() && isUnderCeiling(clock.now()) && commits().leadingTerm() == term;
+  }
+
+  /** Whether a pending commit brings rows that another shard may have removed already. */
+  boolean isReceivingRows() {
+    for (Pending commit : pending.values()) {
+      if (commit.receivesRows()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
    * Whether the log has an intent; null while that is open. An answer is final: all participants
-   * are locked before the first one logs, so an intent that is not pending here cannot come later.
+   * have voted before the first one logs, so an intent that is not pending here cannot come later.
    */
   CommitLedger.@Nullable Presence inquire(Intent intent) {
     CommitLedger ledger = commits().ledger();

@@ -2,9 +2,12 @@ package io.phenixdb.storage.table.state;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Bounded waits for work that needs a quorum of nodes. Stateless. */
@@ -14,13 +17,25 @@ public final class QuorumWait {
 
   private QuorumWait() {}
 
-  /** Waits for a future to complete in any way, and returns whether it has. */
+  /**
+   * Waits for a future to complete in any way, and returns whether it has. It defers interrupts.
+   */
   public static boolean completes(CompletableFuture<?> future, long millis) {
-    return future.isDone()
-        || future
-            .handle((_, _) -> true)
-            .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-            .join();
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    boolean interrupted = false;
+    while (!future.isDone() && end - System.nanoTime() > 0) {
+      try {
+        var _ = future.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      } catch (ExecutionException | CancellationException | TimeoutException e) {
+        break;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return future.isDone();
   }
 
   /** The value of a future; 55000 if it has none within the limit. */

@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public final class TimestampSource {
   private final Clock clock;
-  private long last;
+  private volatile long last;
 
   /** A source over a wall clock. */
   public TimestampSource(Clock clock) {
@@ -31,6 +31,11 @@ public final class TimestampSource {
     Instant now = clock.instant();
     long micros = now.getEpochSecond() * 1_000_000 + now.getNano() / 1000;
     last = CommitTimestamp.ofMicros(Math.max(CommitTimestamp.micros(last) + 1, micros));
+    return last;
+  }
+
+  /** The greatest timestamp so far. Any thread may ask. */
+  public long last() {
     return last;
   }
 

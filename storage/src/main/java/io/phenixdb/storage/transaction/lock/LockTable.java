@@ -103,6 +103,11 @@ public final class LockTable {
     return entries.anyHolder(claim, mode, other -> other != holder);
   }
 
+  /** Whether any transaction has locked a row or key exclusively. */
+  public boolean isTaken(Claim claim) {
+    return entries.anyHolder(claim, LockMode.SHARE, _ -> true);
+  }
+
   /** Whether another transaction has locked a row or key explicitly. */
   public boolean isTakenExplicitly(Claim claim, LockHolder holder) {
     return entries.anyHolder(
