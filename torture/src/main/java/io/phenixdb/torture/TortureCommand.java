@@ -123,15 +123,15 @@ final class TortureCommand implements Callable<Integer> {
       err.println("phenix: --upgrade-from goes with the part cluster");
       return 2;
     }
-    if (shards && (chosenPart != Part.CLUSTER || release != null)) {
-      err.println("phenix: --shards goes with the part cluster, and without --upgrade-from");
+    if (shards && chosenPart != Part.CLUSTER) {
+      err.println("phenix: --shards goes with the part cluster");
       return 2;
     }
     long end = System.nanoTime() + (long) (minutes * 60e9);
     BooleanSupplier isLate = () -> single == null && System.nanoTime() > end;
     List<Campaign> all =
         shards
-            ? List.of(new ShardFaultsCampaign(isLate, parentFolder()))
+            ? List.of(new ShardFaultsCampaign(isLate, parentFolder(), release))
             : Campaigns.of(chosenPart, isLate, release);
     List<Campaign> campaigns =
         all.stream().filter(campaign -> only.isEmpty() || only.contains(campaign.name())).toList();

@@ -82,6 +82,14 @@ final class Breaker {
     };
   }
 
+  /** Stops a node, which then starts with the classes of this release. */
+  Mending upgrade(int node) throws InterruptedException {
+    laboratory.note("node " + (node + 1) + ": upgraded");
+    laboratory.node(node).stop();
+    laboratory.node(node).useClassPath(NodeProcess.ownClassPath());
+    return () -> laboratory.restart(node);
+  }
+
   /** Kills some nodes at once, or partitions them from the others. */
   Mending lose(int... nodes) {
     boolean killed = random.nextBoolean();

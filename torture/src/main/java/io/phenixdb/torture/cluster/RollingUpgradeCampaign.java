@@ -44,7 +44,7 @@ public final class RollingUpgradeCampaign implements Campaign {
 
   @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
-    Laboratory.Setup setup = new Laboratory.Setup(seed % 2 == 0, false, earlierClassPath());
+    Laboratory.Setup setup = new Laboratory.Setup(seed % 2 == 0, false, classPathOf(release));
     Trial.run(seed, setup, work, tally, trial -> upgrade(trial, tally));
   }
 
@@ -54,10 +54,7 @@ public final class RollingUpgradeCampaign implements Campaign {
     Collections.shuffle(order, trial.random());
     for (int node : order) {
       trial.history().hurry();
-      laboratory.note("node " + (node + 1) + ": upgraded");
-      laboratory.node(node).stop();
-      laboratory.node(node).useClassPath(NodeProcess.ownClassPath());
-      laboratory.restart(node);
+      new Breaker(laboratory, trial.random()).upgrade(node).run();
       trial.client().awaitAll();
       tally.count("nodes upgraded");
       if (node != order.getLast()) {
@@ -108,8 +105,9 @@ public final class RollingUpgradeCampaign implements Campaign {
     trial.client().awaitAll(); // The first commit may have come with a copy of the database.
   }
 
-  /** What the release's launcher says, and the agent that the laboratory starts nodes with. */
-  private String earlierClassPath() throws IOException, InterruptedException, URISyntaxException {
+  /** What a release's launcher says, and the agent that the laboratory starts nodes with. */
+  static String classPathOf(Path release)
+      throws IOException, InterruptedException, URISyntaxException {
     Process launcher =
         new ProcessBuilder(release.resolve("phenix").toString(), "classpath")
             .redirectError(ProcessBuilder.Redirect.INHERIT)

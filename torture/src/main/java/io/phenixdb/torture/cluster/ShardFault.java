@@ -9,6 +9,9 @@ sealed interface ShardFault {
   /** A fault of one node, which is often the leader of a shard. */
   record OfNode(Fault fault) implements ShardFault {}
 
+  /** A node of an earlier release stops, and starts with this one. Nodes count from 0. */
+  record Upgrade(int node) implements ShardFault {}
+
   /** Several nodes are killed or cut off together. */
   enum Outage implements ShardFault {
     /** All nodes of one zone. */
@@ -17,7 +20,7 @@ sealed interface ShardFault {
     MAJORITY
   }
 
-  /** Each kind once. */
+  /** Each kind once, without upgrades. */
   static List<ShardFault> all() {
     List<ShardFault> all = new ArrayList<>(List.of(Outage.values()));
     Stream.of(Fault.values())
@@ -31,6 +34,7 @@ sealed interface ShardFault {
   default String text() {
     return switch (this) {
       case OfNode(Fault fault) -> fault.text();
+      case Upgrade _ -> "nodes upgraded";
       case Outage.ZONE -> "zone lost";
       case Outage.MAJORITY -> "majority of a shard lost";
     };

@@ -5,10 +5,14 @@ import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Five nodes in three zones suffer each {@link ShardFault}, while clients on all nodes write across
@@ -16,11 +20,14 @@ import java.util.function.BooleanSupplier;
  *
  * <ul>
  *   <li>the bank is consistent in every snapshot, and the list histories have no anomaly;
+ *   <li>no two tickets have the same value of their second unique key;
  *   <li>no acknowledged commit is lost, no aborted one is applied, and none is applied twice;
  *   <li>each row is on exactly one shard, which is the one that its key selects;
  *   <li>no replica diverges, and all replicas of a shard end with the same number of rows;
  *   <li>the cluster commits while one node is gone, and every node does after each fault.
  * </ul>
+ *
+ * <p>With an earlier release, three nodes begin with that one, and the faults are their upgrades.
  */
 public final class ShardFaultsCampaign implements Campaign {
   private static final List<String> ZONES = List.of("a", "b", "c", "a", "b");
@@ -28,18 +35,22 @@ public final class ShardFaultsCampaign implements Campaign {
   private final BooleanSupplier isLate;
   private final Path evidence;
   private final List<String> zones;
+  private final @Nullable Path release;
 
   /**
    * A campaign.
    *
    * @param isLate whether a case is to end after its current fault
    * @param evidence where a failed case leaves a folder with logs and thread dumps
+   * @param release the folder of an earlier release to upgrade from, or null
    */
-  public ShardFaultsCampaign(BooleanSupplier isLate, Path evidence) {
-    this(isLate, evidence, ZONES);
+  public ShardFaultsCampaign(BooleanSupplier isLate, Path evidence, @Nullable Path release) {
+    this(isLate, evidence, release == null ? ZONES : ZONES.subList(0, Laboratory.NODES), release);
   }
 
-  ShardFaultsCampaign(BooleanSupplier isLate, Path evidence, List<String> zones) {
+  ShardFaultsCampaign(
+      BooleanSupplier isLate, Path evidence, List<String> zones, @Nullable Path release) {
+    this.release = release;
     this.isLate = isLate;
     this.evidence = evidence;
     this.zones = zones;
@@ -57,15 +68,24 @@ public final class ShardFaultsCampaign implements Campaign {
 
   @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
-    List<ShardFault> faults = ShardFault.all();
+    List<ShardFault> faults = release == null ? ShardFault.all() : upgrades();
     Collections.shuffle(faults, new Random(seed));
     run(seed, faults, work, tally);
   }
 
+  private List<ShardFault> upgrades() {
+    return IntStream.range(0, zones.size())
+        .mapToObj(ShardFault.Upgrade::new)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
   /** One case with some faults. */
   void run(long seed, List<ShardFault> faults, Path work, Tally tally) throws Exception {
-    Laboratory.Setup setup =
-        new Laboratory.Setup(seed % 3 == 0, false, NodeProcess.ownClassPath(), zones);
+    String classPath =
+        release == null
+            ? NodeProcess.ownClassPath()
+            : RollingUpgradeCampaign.classPathOf(release.toAbsolutePath());
+    Laboratory.Setup setup = new Laboratory.Setup(seed % 3 == 0, false, classPath, zones);
     try (Laboratory laboratory = new Laboratory(work, setup)) {
       long failedBefore = tally.failed();
       try {

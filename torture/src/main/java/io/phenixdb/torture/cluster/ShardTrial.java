@@ -27,6 +27,7 @@ final class ShardTrial {
   private final Tally tally;
   private final Random random;
   private final ClusterBank bank;
+  private final ClusterTickets tickets;
   private final ListHistory history;
   private final String leaderUrl;
   private final List<String> nodeUrls;
@@ -37,6 +38,7 @@ final class ShardTrial {
     this.tally = tally;
     this.random = new Random(seed);
     this.bank = new ClusterBank(tally);
+    this.tickets = new ClusterTickets(tally);
     this.leaderUrl = laboratory.cluster().url();
     this.nodeUrls = laboratory.cluster().nodes().stream().map(NodeProcess::url).toList();
     this.history =
@@ -52,7 +54,7 @@ final class ShardTrial {
     create();
     List<String> urls = nodeUrls.stream().map(url -> url + SqlClient.TIMEOUTS).toList();
     history.begin(urls.subList(0, LIST_WRITERS), urls.subList(LIST_WRITERS, urls.size()));
-    try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tally, random)) {
+    try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tickets, tally, random)) {
       for (ShardFault fault : faults) {
         suffer(fault, workload);
         tally.count(fault.text());
@@ -82,6 +84,7 @@ final class ShardTrial {
     atLeader("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + ShardWorkload.FIRST_SHARDS);
     atLeader("ALTER TABLE lists SET DISTRIBUTED BY (k)");
     atLeader(ClusterBank.schema());
+    atLeader(ClusterTickets.schema());
     awaitProgress();
   }
 
@@ -92,9 +95,11 @@ final class ShardTrial {
     Thread.sleep(random.nextInt(MAX_ONSET_MILLIS));
     Breaker breaker = new Breaker(laboratory, random);
     Breaker.Mending mending =
-        fault instanceof ShardFault.OfNode(Fault kind)
-            ? breaker.inflict(kind, victims[0])
-            : breaker.lose(victims);
+        switch (fault) {
+          case ShardFault.OfNode(Fault kind) -> breaker.inflict(kind, victims[0]);
+          case ShardFault.Upgrade(int node) -> breaker.upgrade(node);
+          case ShardFault.Outage _ -> breaker.lose(victims);
+        };
     Thread.sleep(random.nextInt(MIN_FAULT_MILLIS, MAX_FAULT_MILLIS));
     if (fault instanceof ShardFault.OfNode(Fault kind)
         && (kind == Fault.KILLED || kind == Fault.FROZEN || kind == Fault.CUT_OFF)) {
@@ -118,6 +123,7 @@ final class ShardTrial {
               : Integer.parseInt(leaders.get(random.nextInt(leaders.size()))) - 1;
       return switch (fault) {
         case ShardFault.OfNode _ -> new int[] {node};
+        case ShardFault.Upgrade(int upgraded) -> new int[] {upgraded};
         case ShardFault.Outage.ZONE ->
             IntStream.range(0, zones.size())
                 .filter(other -> zones.get(other).equals(zones.get(node)))
@@ -139,6 +145,7 @@ final class ShardTrial {
   private void awaitProgress(String url) throws SQLException, InterruptedException {
     await(url + " commits on all shards", () -> ClusterBank.touchAll(url));
     await(url + " reads the latest ledger", () -> bank.checkLedger(url));
+    await(url + " reads the latest tickets", () -> tickets.check(url));
     laboratory.note(url + " commits on all shards");
   }
 

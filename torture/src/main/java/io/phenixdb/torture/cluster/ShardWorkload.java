@@ -10,13 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A bank client on each node, and an administrator who changes shards and definitions. Thread-safe.
+ * A bank client and a ticket client on each node, and an administrator who changes shards and
+ * definitions. Thread-safe.
  */
 final class ShardWorkload implements AutoCloseable {
   static final int FIRST_SHARDS = 2;
   private static final int MAX_SPLIT_SHARDS = 4;
   private static final int MAX_RETRY_PAUSE_MILLIS = 600;
   private static final int MAX_PAUSE_MILLIS = 6_000;
+  private static final int BURST = 10;
 
   /** Has a row after a resharding. A power failure clears the list in {@code sys.shard_moves}. */
   static final String WAS_RESHARDED =
@@ -33,12 +35,14 @@ final class ShardWorkload implements AutoCloseable {
   }
 
   /** Starts the clients. */
-  ShardWorkload(Laboratory laboratory, ClusterBank bank, Tally tally, Random seeds) {
+  ShardWorkload(
+      Laboratory laboratory, ClusterBank bank, ClusterTickets tickets, Tally tally, Random seeds) {
     this.laboratory = laboratory;
     this.bank = bank;
     this.tally = tally;
     for (NodeProcess node : laboratory.cluster().nodes()) {
-      start(node.url(), this::useBank, new Random(seeds.nextLong()));
+      start(node.url(), paced(this::useBank), new Random(seeds.nextLong()));
+      start(node.url(), paced(burstOf(tickets::use)), new Random(seeds.nextLong()));
     }
     start(laboratory.cluster().url(), this::administer, new Random(seeds.nextLong()));
   }
@@ -75,16 +79,31 @@ final class ShardWorkload implements AutoCloseable {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(maxMillis)));
   }
 
+  /** A slow machine gets fewer transactions, so that its nodes have time for heartbeats. */
+  private static Step paced(Step step) {
+    return (client, random) -> {
+      long start = System.nanoTime();
+      step.run(client, random);
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+      pause(random, Math.clamp(10 * millis, 1, MAX_PAUSE_MILLIS));
+    };
+  }
+
+  /** A write takes its commit along only to a node that has answered just before. */
+  private static Step burstOf(Step step) {
+    return (client, random) -> {
+      for (int i = 0; i < BURST; i++) {
+        step.run(client, random);
+      }
+    };
+  }
+
   private void useBank(SqlClient client, Random random) throws SQLException {
-    long start = System.nanoTime();
     switch (random.nextInt(12)) {
       case 0, 1 -> bank.audit(client);
       case 2 -> bank.auditExported(client);
       default -> bank.transfer(client, random);
     }
-    // A slow machine gets fewer transactions, so that its nodes have time for heartbeats.
-    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    pause(random, Math.clamp(10 * millis, 1, MAX_PAUSE_MILLIS));
   }
 
   private void administer(SqlClient client, Random random) throws SQLException {

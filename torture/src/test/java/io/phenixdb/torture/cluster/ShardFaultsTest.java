@@ -22,12 +22,12 @@ class ShardFaultsTest {
     List<ShardFault> faults =
         List.of(new ShardFault.OfNode(Fault.KILLED), ShardFault.Outage.MAJORITY);
 
-    new ShardFaultsCampaign(() -> false, Path.of("target"), List.of("a", "b", "c"))
+    new ShardFaultsCampaign(() -> false, Path.of("target"), List.of("a", "b", "c"), null)
         .run(2, faults, work, tally);
 
     assertEquals(List.of(), tally.failures());
     assertTrue(
-        tally.counts().keySet().containsAll(List.of("transfers", "owners checked")),
+        tally.counts().keySet().containsAll(List.of("transfers", "tickets sold", "owners checked")),
         tally.counts()::toString);
   }
 }
