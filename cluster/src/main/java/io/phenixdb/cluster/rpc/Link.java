@@ -13,6 +13,7 @@ import io.phenixdb.storage.runtime.protocol.WireNames;
 import io.phenixdb.storage.shard.wire.Codec;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -64,6 +65,7 @@ final class Link implements NodeChannel.Receiver {
   private volatile @Nullable NodeChannel channel;
   private volatile @Nullable String endReason;
   private volatile int peerRevision;
+  private volatile long heardNanos = System.nanoTime();
 
   /**
    * A link that must be connected before it is used; {@code peer} names the other side in errors.
@@ -96,6 +98,10 @@ final class Link implements NodeChannel.Receiver {
     if (peerRevision != revision) {
       peerRevision = revision;
     }
+  }
+
+  boolean hasHeardWithin(long millis) {
+    return System.nanoTime() - heardNanos < TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
   boolean hasEnded() {
@@ -155,6 +161,7 @@ final class Link implements NodeChannel.Receiver {
   @Override
   public void receive(byte[] message) {
     silentBeats.set(0);
+    heardNanos = System.nanoTime();
     try {
       ByteReader in = new ByteReader(message, "a message of another node");
       if (in.getByte() != VERSION) {

@@ -97,6 +97,11 @@ public final class RpcConversation implements Conversation {
   }
 
   @Override
+  public boolean hasHeardWithin(long millis) {
+    return mailbox.link().hasHeardWithin(millis);
+  }
+
+  @Override
   public void keepThreadWhile(BooleanSupplier condition) {
     keepsThread = condition;
   }

@@ -37,6 +37,9 @@ public interface Conversation extends AutoCloseable {
   /** Has the calling side run a check several times a second while it waits for a reply. */
   void whileWaiting(Runnable check);
 
+  /** Whether the other node has sent any message in the last milliseconds. */
+  boolean hasHeardWithin(long millis);
+
   /** Whether calls fail, because it was closed or the connection was lost. */
   boolean hasEnded();
 

@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,7 +24,8 @@ import java.util.stream.LongStream;
  */
 record ShardedRows(ShardedTransaction transaction, int shard) implements ConstraintRows {
   private ConstraintRows consult(int other) {
-    return transaction.branches().consult(other).rows();
+    Branches branches = transaction.branches();
+    return (other == shard ? branches.consultOwn(other) : branches.consult(other)).rows();
   }
 
   @Override

@@ -72,6 +72,7 @@ public final class Branches {
   private boolean ended;
   private int lockMarks;
   private boolean missedKeyLocks;
+  private boolean crossChecked;
 
   /** The timestamp of a commit that went with the last write, or 0. */
   private long earlyCommit;
@@ -334,6 +335,12 @@ public final class Branches {
    * again.
    */
   public BranchOperations consult(int shard) {
+    crossChecked = true;
+    return consultOwn(shard);
+  }
+
+  /** The same for a constraint of that shard's own branch, which can check it by itself. */
+  public BranchOperations consultOwn(int shard) {
     consulted.set(shard);
     return on(shard).operations();
   }
@@ -534,6 +541,7 @@ public final class Branches {
     moveTo(other);
     firstSnapshot = other.timestamp();
     consulted.clear();
+    crossChecked = false;
     marks.clear();
     behind.clear();
     for (Branch branch : begun) {
@@ -664,9 +672,8 @@ public final class Branches {
 
   private long commitWrites(CommitWait wait, Consumer<CatalogVersion> validation) {
     long start = System.nanoTime();
-    boolean crossChecked = !consulted.isEmpty();
     if (access.commitsSequences() || isNamed()) {
-      consult(0);
+      consultOwn(0);
     }
     List<Branch> participants =
         begun.stream()

@@ -82,7 +82,7 @@ public interface ShardAccess {
    * What to commit.
    *
    * @param participants in the order of their shards
-   * @param crossChecked whether a constraint has looked for rows, perhaps on another shard
+   * @param crossChecked whether a constraint has looked for rows on another shard than its own
    * @param validation given the newest catalog while no participant can change it; may raise 40001
    */
   record Commit(

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A branch on another node, as its coordinator holds it. */
 final class RemoteBranch implements Branch {
+  /**
+   * A write takes its commit along only to a node that was heard so recently. One that has failed
+   * unnoticed would leave the outcome unknown, whereas a write alone can go to the next leader.
+   */
+  private static final long RESPONSIVE_MILLIS = 50;
+
   private final int shard;
   private final Conversation conversation;
   private final BranchService service;
@@ -93,7 +99,11 @@ final class RemoteBranch implements Branch {
   }
 
   @Override
-  public BranchWrite.@Nullable Result write(BranchWrite write, BranchWrite.Options options) {
+  public BranchWrite.@Nullable Result write(BranchWrite write, BranchWrite.Options wanted) {
+    BranchWrite.Options options =
+        conversation.hasHeardWithin(RESPONSIVE_MILLIS)
+            ? wanted
+            : new BranchWrite.Options(wanted.lagsBehind(), null);
     boolean wasLost = isLost();
     boolean begins = !confirmed;
     confirmed = true;
