@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.KeyProbing;
+import io.phenixdb.storage.transaction.ShippedWrites;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -37,7 +38,7 @@ record PartitionedWrites(Branches branches, Router router) {
    * all shards are consulted for the remaining rows, and take part in the commit.
    *
    * @param mayProbe whether the shards can check unique keys by {@link KeyProbing}
-   * @param validation as for {@link Branches#write}
+   * @param validation as for {@link ShippedWrites#write}
    */
   long[] insert(Batch rows, boolean mayProbe, @Nullable Consumer<CatalogVersion> validation) {
     List<Integer> spanning = keys().spanning();
@@ -77,8 +78,7 @@ record PartitionedWrites(Branches branches, Router router) {
             ? new int[0]
             : Arrays.stream(router.shards()).filter(shard -> shard != group.shard()).toArray();
     BranchWrite write = new BranchWrite.Insert(table(), group.select(rows), spanning, others);
-    return branches.takesWrites(group.shard())
-            && branches.write(group.shard(), write, validation) instanceof List<Batch> output
+    return branches.shipped().write(group.shard(), write, validation) instanceof List<Batch> output
             && !output.isEmpty()
         ? ((LongColumn) output.getFirst().column(0)).values()
         : null;

@@ -45,11 +45,8 @@ record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing pr
 
   /** As {@link Transaction#modify}. */
   @Nullable List<Batch> modify(TableDefinition table, int shard, ShardTask task, boolean isLast) {
-    if (!branches.takesWrites(shard)) {
-      return null;
-    }
     var _ = routing.writing(table);
-    return branches.write(shard, new BranchWrite.Task(task), validation(isLast));
+    return branches.shipped().write(shard, new BranchWrite.Task(task), validation(isLast));
   }
 
   private @Nullable Consumer<CatalogVersion> validation(boolean isLast) {

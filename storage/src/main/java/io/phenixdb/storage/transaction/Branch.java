@@ -30,6 +30,11 @@ public interface Branch {
     return Since.CURRENT;
   }
 
+  /** False for one from {@link ShardAccess#beginForWrite} until its write has reached a leader. */
+  default boolean hasBegun() {
+    return true;
+  }
+
   /** Whether it was on another node, and has ended there. */
   default boolean isLost() {
     return false;
@@ -41,7 +46,7 @@ public interface Branch {
   /**
    * Does a write. On another node it needs revision {@link BranchWrite#REVISION}.
    *
-   * @return null if a branch from {@link ShardAccess#beginForWrite} turns out not to have begun
+   * @return null if it turns out not to have begun
    */
   BranchWrite.@Nullable Result write(BranchWrite write, BranchWrite.Options options);
 

@@ -6,7 +6,6 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.LockMode;
@@ -25,10 +24,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -58,8 +55,8 @@ public final class Branches {
   /** The shards whose branches move to the snapshot only when they are next used. */
   private final Set<Integer> behind = ConcurrentHashMap.newKeySet();
 
-  /** The positions of the branches by their sum, for each position that was asked for. */
-  private final NavigableMap<Integer, int[]> marks = new TreeMap<>();
+  private final BranchPositions positions = new BranchPositions();
+  private final ShippedWrites shipped;
 
   /** In the order of their shards. */
   private volatile List<Branch> begun = List.of();
@@ -73,9 +70,6 @@ public final class Branches {
   private int lockMarks;
   private boolean missedKeyLocks;
   private boolean crossChecked;
-
-  /** The timestamp of a commit that went with the last write, or 0. */
-  private long earlyCommit;
 
   /**
    * What kind of transaction it is.
@@ -99,6 +93,7 @@ public final class Branches {
     this.access = access;
     this.mode = mode;
     this.scopes = scopes;
+    this.shipped = new ShippedWrites(this, access, system);
     this.id = system.ids().next();
     this.settings = new Settings(0, true, null, system.durability());
     this.pin = system.state().snapshots().pin(() -> 0);
@@ -232,30 +227,18 @@ public final class Branches {
     }
   }
 
-  /** Whether {@link #write} can be used on a shard. */
-  public boolean takesWrites(int shard) {
-    return byShard.get(shard) instanceof Branch branch
-        ? branch.revision() >= BranchWrite.REVISION
-        : access.takesWrites(shard);
+  /** The writes that take one request each. */
+  public ShippedWrites shipped() {
+    return shipped;
   }
 
   /**
-   * Does a write on one shard. One request begins the branch if necessary, writes, and commits.
+   * The branch on a shard for a {@link BranchWrite}, which begins it if necessary.
    *
-   * @param validation as for {@link #commit} if that follows the write at once, and else null
-   * @return its output; null if the shard has turned out not to take such writes
+   * @param mayLag whether it may stay behind the snapshot
    */
-  public @Nullable List<Batch> write(
-      int shard, BranchWrite write, @Nullable Consumer<CatalogVersion> validation) {
+  Branch forWrite(int shard, boolean mayLag) {
     resume();
-    long startNanos = System.nanoTime();
-    Long commitsUnder = null;
-    if (validation != null && canCommitAlone(shard)) {
-      CatalogVersion known = system.state().published().catalog();
-      validation.accept(known);
-      commitsUnder = known.version();
-    }
-    boolean mayLag = write.toleratesLag() && mayLag(commitsUnder != null);
     if (!hasBegun(shard)) {
       add(access.beginForWrite(shard, start(), this, mayLag));
       begun = List.copyOf(byShard.values());
@@ -263,36 +246,21 @@ public final class Branches {
         behind.add(shard);
       }
     }
-    boolean lags = mayLag && behind.contains(shard);
-    Branch branch = lags ? requireNonNull(byShard.get(shard)) : on(shard);
-    BranchWrite.Result result =
-        branch.write(
-            write, new BranchWrite.Options(lags ? Snapshot.of(snapshot) : null, commitsUnder));
-    if (result == null) {
-      drop(branch);
-      branch = on(shard);
-      if (!takesWrites(shard)) {
-        return null;
-      }
-      result = requireNonNull(branch.write(write, new BranchWrite.Options(null, commitsUnder)));
-    }
-    if (result.commitTimestamp() != 0) {
-      earlyCommit = result.commitTimestamp();
-      access.committed(branch, earlyCommit);
-      system.sequencer().finish(null, startNanos);
-    }
-    return result.output();
+    return mayLag ? requireNonNull(byShard.get(shard)) : on(shard);
   }
 
-  /** A transaction that keeps its snapshot would later read what its write has not met. */
-  private boolean mayLag(boolean isOnlyWrite) {
-    return access.snapshotsWait()
-        && stack.isEmpty()
-        && (mode.isolation().hasStatementSnapshots()
-            || (isOnlyWrite && mode.isolation() != IsolationLevel.SERIALIZABLE));
+  /** The snapshot if a branch is behind it, and else null. */
+  @Nullable Snapshot lagOf(Branch branch) {
+    return behind.contains(branch.shard()) ? Snapshot.of(snapshot) : null;
   }
 
-  private boolean canCommitAlone(int shard) {
+  /** Whether a routine or an upsert will return to an older snapshot. */
+  boolean hasSavedSnapshot() {
+    return !stack.isEmpty();
+  }
+
+  /** Whether no other branch than that of a shard would take part in the commit. */
+  boolean canCommitAlone(int shard) {
     return consulted.isEmpty()
         && !isNamed()
         && !participation.exists()
@@ -323,7 +291,7 @@ public final class Branches {
     missedKeyLocks = true;
   }
 
-  private void drop(Branch branch) {
+  void drop(Branch branch) {
     access.end(branch);
     byShard.remove(branch.shard());
     behind.remove(branch.shard());
@@ -542,7 +510,7 @@ public final class Branches {
     firstSnapshot = other.timestamp();
     consulted.clear();
     crossChecked = false;
-    marks.clear();
+    positions.clear();
     behind.clear();
     for (Branch branch : begun) {
       try {
@@ -560,43 +528,26 @@ public final class Branches {
     return (id & NamedCommits.NAMED) != 0;
   }
 
-  /**
-   * As {@link Transaction#position}. Branches only grow between rollbacks, so their sum is unique.
-   */
+  /** As {@link Transaction#position}. */
   public int position() {
-    int[] positions = new int[begun.isEmpty() ? 0 : begun.getLast().shard() + 1];
-    int sum = 0;
-    for (Branch branch : begun) {
-      positions[branch.shard()] = branch.status().position();
-      sum += positions[branch.shard()];
-    }
-    marks.put(sum, positions);
-    return sum;
+    return positions.mark(begun);
   }
 
   private int[] positionsAt(int position) {
-    int[] positions = position == 0 ? new int[0] : marks.get(position);
-    if (positions == null) {
-      throw new IllegalArgumentException("the transaction was never at position " + position);
-    }
-    return Arrays.copyOf(positions, Math.max(begun.size(), catalog().sharding().map().count() + 1));
+    return positions.at(position, Math.max(begun.size(), catalog().sharding().map().count() + 1));
   }
 
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
     checkOpen();
-    if (earlyCommit != 0) {
-      throw new DatabaseException(
-          SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
-          "the statement was committed, but its result was lost; do not run it again");
-    }
-    int[] positions = positionsAt(position);
+    shipped.requireUncommitted();
+    int[] byBranch = positionsAt(position);
     unlessLost(branch -> {
-      if (branch.status().position() != positions[branch.shard()]) {
-        branch.transaction().rollbackTo(positions[branch.shard()]);
+      if (branch.status().position() != byBranch[branch.shard()]) {
+        branch.transaction().rollbackTo(byBranch[branch.shard()]);
       }
     });
-    marks.tailMap(position, false).clear();
+    positions.forgetAfter(position);
     participation.rollbackTo(position);
   }
 
@@ -621,7 +572,7 @@ public final class Branches {
   /** As {@link Transaction#completeStatement}. */
   public void completeStatement(int position) {
     checkActive();
-    if (earlyCommit == 0) {
+    if (shipped.commitTimestamp() == 0) {
       stack.atNewest(() -> new StatementChecks(this).complete(positionsAt(position)));
     }
   }
@@ -634,9 +585,9 @@ public final class Branches {
    * @param committed run after a successful commit, while the branches can still be asked
    */
   public long commit(CommitWait wait, Consumer<CatalogVersion> validation, Runnable committed) {
-    if (earlyCommit != 0 && !ended) {
+    if (shipped.commitTimestamp() != 0 && !ended) {
       end();
-      return earlyCommit;
+      return shipped.commitTimestamp();
     }
     checkOpen();
     try {

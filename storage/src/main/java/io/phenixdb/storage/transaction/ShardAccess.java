@@ -35,11 +35,6 @@ public interface ShardAccess {
     return false;
   }
 
-  /** Whether a shard's leader takes a {@link BranchWrite}. */
-  default boolean takesWrites(int shard) {
-    return true;
-  }
-
   /** Notes that a branch has committed the transaction together with its write. */
   default void committed(Branch branch, long timestamp) {}
 

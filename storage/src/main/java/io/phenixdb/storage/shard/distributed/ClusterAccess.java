@@ -108,11 +108,6 @@ final class ClusterAccess implements ShardAccess {
   }
 
   @Override
-  public boolean takesWrites(int shard) {
-    return node.nodes().leader(shard) instanceof String leader && node.peers().isUpToDate(leader);
-  }
-
-  @Override
   public Branch beginForWrite(
       int shard, BranchOperations.Start start, Branches transaction, boolean mayLag) {
     String leader = node.nodes().leader(shard);

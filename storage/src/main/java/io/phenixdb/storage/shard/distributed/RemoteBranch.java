@@ -30,18 +30,17 @@ final class RemoteBranch implements Branch {
   private final BranchOperations operations;
   private final Supplier<CatalogVersion> catalog;
 
-  /** False until the first write of a branch that begins with it has been answered. */
-  private boolean confirmed;
+  private boolean begun;
 
   RemoteBranch(
-      int shard, Conversation conversation, Supplier<CatalogVersion> catalog, boolean confirmed) {
+      int shard, Conversation conversation, Supplier<CatalogVersion> catalog, boolean begun) {
     this.shard = shard;
     this.conversation = conversation;
     this.service = conversation.service(BranchService.class);
     this.transaction = service.transaction();
     this.operations = service.operations();
     this.catalog = catalog;
-    this.confirmed = confirmed;
+    this.begun = begun;
   }
 
   Conversation conversation() {
@@ -105,25 +104,35 @@ final class RemoteBranch implements Branch {
             ? wanted
             : new BranchWrite.Options(wanted.lagsBehind(), null);
     boolean wasLost = isLost();
-    boolean begins = !confirmed;
-    confirmed = true;
     try {
-      return switch (write) {
-        case BranchWrite.Insert insert -> service.insert(insert, options);
-        case BranchWrite.Task(ShardTask task) -> {
-          CompletableFuture<Void> unwanted = new CompletableFuture<>();
-          watch(task, unwanted);
-          yield service.modify(task.encode(catalog.get()), unwanted, options);
-        }
-      };
+      BranchWrite.Result result = send(write, options);
+      begun = result != null;
+      return result;
     } catch (DatabaseException e) {
       if (options.commitsUnder() != null && !wasLost && conversation.wasCutOff()) {
         throw ClusterCommit.inDoubt(e);
-      } else if (begins && isLost() && e.state() != SqlState.QUERY_CANCELED) {
+      } else if (!begun && isLost() && e.state() != SqlState.QUERY_CANCELED) {
         return null;
       }
+      begun = true;
       throw e;
     }
+  }
+
+  private BranchWrite.@Nullable Result send(BranchWrite write, BranchWrite.Options options) {
+    return switch (write) {
+      case BranchWrite.Insert insert -> service.insert(insert, options);
+      case BranchWrite.Task(ShardTask task) -> {
+        CompletableFuture<Void> unwanted = new CompletableFuture<>();
+        watch(task, unwanted);
+        yield service.modify(task.encode(catalog.get()), unwanted, options);
+      }
+    };
+  }
+
+  @Override
+  public boolean hasBegun() {
+    return begun;
   }
 
   @Override
