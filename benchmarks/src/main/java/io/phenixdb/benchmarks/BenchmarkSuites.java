@@ -29,6 +29,7 @@ import io.phenixdb.benchmarks.remote.ServerBenchmark;
 import io.phenixdb.benchmarks.remote.ShardBalancingBenchmark;
 import io.phenixdb.benchmarks.remote.ShardClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ShardCostBenchmark;
+import io.phenixdb.benchmarks.remote.ShardFailoverBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -170,6 +171,7 @@ public final class BenchmarkSuites {
             List.of(
                 new ShardsBenchmark(),
                 new ShardCostBenchmark(),
+                new ShardFailoverBenchmark(),
                 new ShardClusterBenchmark(),
                 new ShardBalancingBenchmark(),
                 new SimilarityShardsBenchmark())),

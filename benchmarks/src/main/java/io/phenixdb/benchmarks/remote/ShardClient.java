@@ -15,6 +15,7 @@ import java.util.concurrent.FutureTask;
 
 /** A routing client that increments the counters of a distributed table. Confined to a thread. */
 final class ShardClient implements AutoCloseable {
+  private final String url;
   private final Connection connection;
   private final PreparedStatement update;
   private final int rows;
@@ -27,6 +28,7 @@ final class ShardClient implements AutoCloseable {
 
   /** A client of the counters 1 to {@code rows}. */
   ShardClient(String url, int rows) throws SQLException {
+    this.url = url;
     this.connection = DriverManager.getConnection(url + "/main?routing=transactions");
     this.update = connection.prepareStatement("UPDATE counter SET n = n + 1 WHERE id = ?");
     this.rows = rows;
@@ -97,7 +99,9 @@ final class ShardClient implements AutoCloseable {
 
   /** Fails if an update was lost or applied twice. */
   void verify() throws SQLException {
-    try (Statement statement = connection.createStatement();
+    // Its own connection may have lost its node.
+    try (Connection reader = DriverManager.getConnection(url);
+        Statement statement = reader.createStatement();
         ResultSet total = statement.executeQuery("SELECT SUM(n) FROM counter")) {
       long sum = total.next() ? total.getLong(1) : -1;
       if (sum < acknowledged || sum > acknowledged + inDoubt) {
