@@ -81,7 +81,7 @@ final class Failover {
             || !(division.getInfo().getLeaderId() instanceof RaftPeerId id)) {
           return Optional.empty();
         }
-        NodeList nodes = source.membership().nodes(division.getRaftConf());
+        NodeList nodes = source.log().nodes(division.getRaftConf());
         return Optional.ofNullable(nodes.find(id.toString()))
             .map(leader -> new Follower(source, division, nodes, leader));
       } catch (IOException closing) {

@@ -45,7 +45,7 @@ record GroupState(
         return null;
       }
       RaftConfiguration configuration = division.getRaftConf();
-      NodeList nodes = log.membership().nodes(configuration);
+      NodeList nodes = log.client().nodes(configuration);
       long index = configuration.getLogEntryIndex();
       return new GroupState(
           log.membership().options().nodeId(),

@@ -40,6 +40,10 @@ final class LogClient {
   /** Once it is set, a group of the same id belongs to a later opening. */
   private volatile boolean closed;
 
+  private volatile @Nullable Parsed parsed;
+
+  private record Parsed(RaftConfiguration configuration, NodeList nodes) {}
+
   LogClient(NodeServer server, Membership membership) {
     this.server = server;
     this.membership = membership;
@@ -184,7 +188,7 @@ final class LogClient {
   private CompletableFuture<Boolean> confirm(long term) {
     try {
       RaftConfiguration configuration = division().getRaftConf();
-      NodeList current = membership.nodes(configuration);
+      NodeList current = nodes(configuration);
       NodeList previous = NodeList.previous(configuration);
       return quorum.confirm(
           term, previous.nodes().isEmpty() ? List.of(current) : List.of(current, previous));
@@ -208,7 +212,7 @@ final class LogClient {
     try {
       RaftServer.Division division = division();
       RaftPeerId id = division.getInfo().getLeaderId();
-      return id == null ? null : membership.nodes(division.getRaftConf()).find(id.toString());
+      return id == null ? null : nodes(division.getRaftConf()).find(id.toString());
     } catch (IOException e) {
       return null; // The log is being closed.
     }
@@ -262,5 +266,18 @@ final class LogClient {
   /** Why a request was refused, or null. */
   static @Nullable Throwable refusal(@Nullable RaftClientReply reply, @Nullable Throwable error) {
     return error != null || reply == null ? error : reply.getException();
+  }
+
+  /**
+   * As {@link Membership#nodes(RaftConfiguration)}. It keeps the last result, for those who poll.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  NodeList nodes(RaftConfiguration configuration) {
+    Parsed known = parsed;
+    if (known == null || known.configuration != configuration) {
+      known = new Parsed(configuration, membership.nodes(configuration));
+      parsed = known;
+    }
+    return known.nodes;
   }
 }

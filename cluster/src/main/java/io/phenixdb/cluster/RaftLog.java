@@ -280,9 +280,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   private NodeList nodes() {
     LogClient opened = log;
     try {
-      return opened == null
-          ? membership.nodes()
-          : membership.nodes(opened.division().getRaftConf());
+      return opened == null ? membership.nodes() : opened.nodes(opened.division().getRaftConf());
     } catch (IOException e) {
       return new NodeList(List.of()); // It is being closed, or has been ended.
     }

@@ -8,8 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,11 @@ final class RaftMetadataBackup {
   private static final long TERMS_SKIPPED = 1_000;
 
   private final Path folder;
+
+  /** What each file looked like when it was last compared with its copy. */
+  private final Map<String, Version> kept = new HashMap<>();
+
+  private record Version(@Nullable Object file, FileTime modified, long sizeBytes) {}
 
   /** Those of a log, by its folder. */
   RaftMetadataBackup(Path log) {
@@ -55,12 +64,27 @@ final class RaftMetadataBackup {
    */
   void keep() throws IOException {
     for (String name : List.of(VOTE, NODES)) {
+      Version version = version(name);
+      if (version == null || version.equals(kept.get(name))) {
+        continue;
+      }
       byte[] content = read(name);
       if (content != null && content.length == 0) {
         throw new IOException(folder.resolve(name) + " could not be written; is the disk full?");
       } else if (content != null && !Arrays.equals(content, read(name + SPARE))) {
         write(name + SPARE, content);
       }
+      kept.put(name, version);
+    }
+  }
+
+  private @Nullable Version version(String name) throws IOException {
+    try {
+      BasicFileAttributes file =
+          Files.readAttributes(folder.resolve(name), BasicFileAttributes.class);
+      return new Version(file.fileKey(), file.lastModifiedTime(), file.size());
+    } catch (NoSuchFileException e) {
+      return null;
     }
   }
 

@@ -173,7 +173,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   @Override
   public boolean mayWrite() {
-    return !options.readOnly() && parts.log().notLeading() == null;
+    return !options.readOnly() && parts.log().isLeading();
   }
 
   @Override

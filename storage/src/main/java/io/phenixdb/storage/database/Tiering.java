@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.error.DatabaseException;
@@ -71,7 +72,7 @@ final class Tiering {
   }
 
   private boolean mayWrite() {
-    return !parts.options().readOnly() && parts.log().notLeading() == null;
+    return !parts.options().readOnly() && parts.log().isLeading();
   }
 
   /** Followers go by the age too: their leader may be of a release that replicates no moves. */

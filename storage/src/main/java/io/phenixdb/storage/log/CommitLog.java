@@ -120,6 +120,11 @@ public interface CommitLog extends AutoCloseable {
   /** Nothing comes from other machines any more, or goes to them. */
   default void stopSharing() {}
 
+  /** Whether {@link #notLeading} would return null. It builds no error. */
+  default boolean isLeading() {
+    return notLeading() == null;
+  }
+
   /** Why nobody may append at the moment, or null. */
   default @Nullable DatabaseException notLeading() {
     return null;

@@ -274,7 +274,7 @@ public final class Branches {
    * two cannot deadlock over the other shards.
    */
   public void lockAtHome(TableDefinition table, LockStrength ofRows) {
-    if (system.sequencer().notLeading() == null && on(0) instanceof LocalBranch home) {
+    if (system.sequencer().log().isLeading() && on(0) instanceof LocalBranch home) {
       home.local().checkWritable();
       home.local().schemaLocks().lockForRows(table, ofRows);
     } else if (access.isOrdered()) {
@@ -358,7 +358,7 @@ public final class Branches {
    * #change}.
    */
   public LocalBranch beginOnAll(ShardMap map) {
-    if (system.sequencer().notLeading() != null || !(on(0) instanceof LocalBranch home)) {
+    if (!system.sequencer().log().isLeading() || !(on(0) instanceof LocalBranch home)) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
           "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes");

@@ -197,6 +197,11 @@ public final class ReplicatedLog implements CommitLog {
   }
 
   @Override
+  public boolean isLeading() {
+    return leading;
+  }
+
+  @Override
   public @Nullable DatabaseException notLeading() {
     if (leading) {
       return null;
