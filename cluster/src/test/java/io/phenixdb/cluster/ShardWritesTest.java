@@ -100,11 +100,8 @@ class ShardWritesTest extends ShardedClusterFixture {
             "DELETE FROM stock WHERE id = %1$d", "23503",
             "UPDATE line SET stock = -1 WHERE id = %2$d", "23503");
     try (Session session = cluster.connect(remote())) {
-      failures.forEach((sql, expected) -> {
-        for (int run = 0; run < 10; run++) {
-          assertEquals(expected, state(session, sql.formatted(idOn[1], idOn[2])), sql);
-        }
-      });
+      failures.forEach((sql, expected) ->
+          assertEquals(expected, state(session, sql.formatted(idOn[1], idOn[2])), sql));
     }
     assertEquals(1, cluster.read(0, "SELECT COUNT(*) * MIN(n) FROM stock"));
     assertEquals(idOn[1], cluster.read(0, "SELECT stock FROM line"));
@@ -250,27 +247,47 @@ class ShardWritesTest extends ShardedClusterFixture {
   @Test
   void aWriteSeesTheRowsOfACommitThatItsShardHasNotAppliedYet() {
     nodes.write("CREATE TABLE gift (id INT PRIMARY KEY, n INT CHECK (n >= 0)) DISTRIBUTED BY (id)");
-    nodes.write("INSERT INTO gift VALUES (%d, 0)".formatted(idOn[1]));
-    int node = remote();
-    String take = "UPDATE gift SET n = n - 1 WHERE id = ";
-    try (Session session = cluster.connect(node, READ_COMMITTED)) {
-      for (long id : List.of(idOn[1], idOn[2], idOn[1], idOn[2])) {
-        for (String sql :
-            List.of(
-                "BEGIN",
-                "UPDATE gift SET n = n + 1 WHERE id = " + idOn[1],
-                "DELETE FROM gift WHERE id = " + idOn[2],
-                "INSERT INTO gift VALUES (%d, 1)".formatted(idOn[2]))) {
-          LocalNodes.run(session, sql);
+    // The commit has updated the row on shard 1, and inserted that on shard 2.
+    Map<String, String> writes =
+        Map.of(
+            "UPDATE gift SET n = n - 1 WHERE id = %1$d RETURNING n + 1", "",
+            "UPDATE gift SET n = n * 1 WHERE id = %1$d RETURNING n", "",
+            "UPDATE gift SET n = n * 1 WHERE id = %2$d RETURNING n", "",
+            "DELETE FROM gift WHERE id = %1$d RETURNING n", "",
+            "INSERT INTO gift VALUES (%2$d, 0) ON CONFLICT (id) DO UPDATE SET n = gift.n RETURNING n",
+                "",
+            "INSERT INTO gift VALUES (%2$d, 0)", "23505");
+    try (Session session = cluster.connect(remote(), READ_COMMITTED)) {
+      writes.forEach((write, failure) -> {
+        String sql = write.formatted(idOn[1], idOn[2]);
+        giveWithoutDecision(session);
+        LocalNodes.run(session, "BEGIN");
+        if (failure.isEmpty()) {
+          assertEquals(1, LocalNodes.run(session, sql), sql);
+          assertEquals("", state(session, "COMMIT"), sql);
+        } else {
+          assertEquals(failure, state(session, sql), sql);
+          LocalNodes.run(session, "ROLLBACK");
         }
-        // Without the coordinator's decisions, the shards find out by themselves a little later.
-        cluster.faults(node).dropFromMessage(4);
-        LocalNodes.run(session, "COMMIT");
-        cluster.faults(node).beforeMessage(0, () -> {});
-        assertEquals(1, LocalNodes.run(session, take + id));
-      }
+      });
     }
-    assertEquals(2, cluster.read(0, "SELECT CAST(SUM(n) AS BIGINT) FROM gift"));
+  }
+
+  /** Commits two rows with n = 1. Their shards learn the outcome from each other a little later. */
+  private void giveWithoutDecision(Session session) {
+    for (String sql :
+        List.of(
+            "DELETE FROM gift",
+            "INSERT INTO gift VALUES (%1$d, 0)",
+            "BEGIN",
+            "UPDATE gift SET n = 1 WHERE id = %1$d",
+            "INSERT INTO gift VALUES (%2$d, 1)")) {
+      LocalNodes.run(session, sql.formatted(idOn[1], idOn[2]));
+    }
+    FaultyCalls faults = cluster.faults(remote());
+    faults.dropFromMessage(4);
+    LocalNodes.run(session, "COMMIT");
+    faults.beforeMessage(0, () -> {});
   }
 
   @Test

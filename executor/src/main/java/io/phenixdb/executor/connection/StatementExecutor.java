@@ -8,6 +8,7 @@ import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ModifyResult;
+import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.CommandContext;
@@ -203,8 +204,11 @@ final class StatementExecutor {
         }
         case ModificationBody modification -> {
           CompiledModification change = modification.modification();
-          ExecutionContext context =
-              statement.context(parameters, statement.profile(change.plan(), plan.corrections()));
+          QueryProfile profile =
+              change.isWorthProfiling()
+                  ? statement.profile(change.plan(), plan.corrections())
+                  : null;
+          ExecutionContext context = statement.context(parameters, profile);
           boolean isLast = isLastBeforeCommit(statement, modification);
           ModifyResult result =
               statement.cancellable(() -> isLast ? change.runLast(context) : change.run(context));

@@ -26,6 +26,11 @@ public interface CompiledModification {
     return run(context);
   }
 
+  /** Whether the planner can learn something from a profile of its executions. */
+  default boolean isWorthProfiling() {
+    return true;
+  }
+
   /**
    * Makes the changes of a statement without triggers on one shard. The coordinator completes the
    * statement, and undoes it if it fails.

@@ -57,6 +57,11 @@ public record RoutedModification(CompiledModification atCoordinator, ShardModifi
   }
 
   @Override
+  public boolean isWorthProfiling() {
+    return !inShard.writesOneRow();
+  }
+
+  @Override
   public boolean takesParameterRows(Catalog catalog) {
     return atCoordinator.takesParameterRows(catalog);
   }

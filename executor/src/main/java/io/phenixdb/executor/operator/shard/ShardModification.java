@@ -39,6 +39,11 @@ public final class ShardModification {
     return ((ModifyPlan.OfTable) plan.input()).table();
   }
 
+  /** As {@link io.phenixdb.storage.engine.ShardTask#writesOneRow}. */
+  public boolean writesOneRow() {
+    return fragment.writesOneRow();
+  }
+
   /**
    * Makes the changes; null if it has made none, because they cannot run in one shard.
    *

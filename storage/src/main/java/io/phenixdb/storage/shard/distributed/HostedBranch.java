@@ -17,6 +17,7 @@ import io.phenixdb.storage.transaction.CommitParty;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.LocalBranch;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class HostedBranch implements BranchService, Conversation.Owned {
   private final ClusterNode node;
   private final CompletableFuture<Void> logged = new CompletableFuture<>();
+  private final AtomicBoolean ended = new AtomicBoolean();
   private @Nullable Begun begun;
   private @Nullable HostedCommit commit;
 
@@ -271,6 +273,8 @@ final class HostedBranch implements BranchService, Conversation.Owned {
               logged.completeExceptionally(failure);
               return null;
             });
+    // If the participants decide without the coordinator, the locks need not wait for it either.
+    unused = applied().thenRun(this::endBranch);
     commit().log(intent);
     return logged;
   }
@@ -316,15 +320,22 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     }
     released = true;
     if (commit == null) {
-      branch().end();
+      endBranch();
       return;
     }
-    var unused = commit.end().thenRun(branch()::end);
+    var unused = commit.end().thenRun(this::endBranch);
     if (undecided instanceof Intent intent) {
       // Later commits of the shard wait for the decision.
       ShardParticipant participant = begun.participant();
       unused =
           logged.thenRunAsync(() -> node.recovery().decideNow(participant, intent), node.threads());
+    }
+  }
+
+  /** Releases its locks and its snapshot. Any thread may do that once the commit is settled. */
+  private void endBranch() {
+    if (!ended.getAndSet(true)) {
+      branch().end();
     }
   }
 }

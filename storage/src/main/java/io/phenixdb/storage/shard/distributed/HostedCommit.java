@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.shard.replication.DistributedCommits;
@@ -210,6 +211,10 @@ final class HostedCommit {
 
   /** Appends the branch behind an intent: at once if it holds the lock, or else in its turn. */
   void log(Intent intent) {
+    // The client may be answered before the locks are released, and must then wait for them too.
+    branch
+        .transaction()
+        .setCaller(new NamedCaller("commit " + intent.id()), LockWait.SLEEPING, false);
     if (!isLocked()) {
       place(intent.timestamp(), () -> runTurn(intent.timestamp(), intent.toRecord()));
       return;

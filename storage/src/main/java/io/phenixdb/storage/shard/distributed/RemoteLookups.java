@@ -82,9 +82,8 @@ final class RemoteLookups {
     int[] positions = new int[shards.length];
     Arrays.fill(positions, PointReader.UNDECIDED);
     for (int i = 0; i < shards.length && rows.bytes < MAX_REPLY_BYTES; i++) {
-      if (node.servesNewest(shards[i])
-          && readers.computeIfAbsent(shards[i], shard -> reader(shard, lookup)).orElse(null)
-              instanceof PointReader reader) {
+      if (readers.computeIfAbsent(shards[i], shard -> reader(shard, lookup)).orElse(null)
+          instanceof PointReader reader) {
         int[] row = {i};
         Arrays.setAll(key, column -> keys.column(column).gather(row, 1));
         int found = reader.read(null, key, columns);
@@ -101,7 +100,8 @@ final class RemoteLookups {
   /** Empty also where reads are recorded, because the record names the session. */
   private Optional<PointReader> reader(int shard, PointLookup lookup) {
     CatalogVersion catalog = node.catalog();
-    return catalog.version() == lookup.catalogVersion()
+    return node.servesNewest(shard)
+            && catalog.version() == lookup.catalogVersion()
             && catalog.table(lookup.tableId()) instanceof TableDefinition table
             && node.participant(shard) instanceof ShardParticipant leader
             && leader.system().recorder() == null

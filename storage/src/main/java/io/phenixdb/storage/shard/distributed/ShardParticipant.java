@@ -269,18 +269,22 @@ final class ShardParticipant {
 
   /**
    * Whether its newest state has every commit that is visible on another shard, or that a later
-   * leader may have made.
+   * leader may have made. It waits briefly for the commits across shards that are pending.
    */
   boolean servesNewest() {
+    long term = commits().leadingTerm();
+    long now = clock.now();
     if (!holdsLease()) {
       return false;
     }
     for (Pending commit : pending.values()) {
-      if (commit.intentId() != 0) {
+      if (commit.timestamp() > now) {
+        break;
+      } else if (commit.intentId() != 0 && !QuorumWait.completes(commit.settled(), POLL_MILLIS)) {
         return false;
       }
     }
-    return true;
+    return commits().leadingTerm() == term;
   }
 
   /** Whether it leads, and no later leader can have committed anything yet. */
