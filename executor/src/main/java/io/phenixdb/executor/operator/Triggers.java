@@ -49,9 +49,18 @@ public interface Triggers extends AutoCloseable {
    *
    * @param positions where they stood among all; null when no trigger has run
    * @param rows as they are to be written; the old rows of a DELETE
+   * @param vanished ids of the rows that an UPDATE has deleted from one partition, and that a
+   *     trigger has kept out of the other
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Passed(int @Nullable [] positions, Batch rows) {
+  record Passed(int @Nullable [] positions, Batch rows, long[] vanished) {
+    private static final long[] NO_ROWS = {};
+
+    /** Rows of which none has vanished. */
+    public Passed(int @Nullable [] positions, Batch rows) {
+      this(positions, rows, NO_ROWS);
+    }
+
     /** The ids of the rows that passed, of those of all. */
     public long[] of(long[] rowIds) {
       return positions == null

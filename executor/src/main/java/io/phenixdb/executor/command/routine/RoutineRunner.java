@@ -308,8 +308,8 @@ public final class RoutineRunner implements Routines {
         conditions::binding);
   }
 
-  private boolean holds(
-      TriggerCall call, String condition, Function<Catalog, @Nullable Binding> binding) {
+  /** Evaluates a condition over OLD and NEW. */
+  boolean holds(TriggerCall call, String condition, Function<Catalog, @Nullable Binding> binding) {
     Statements statements =
         new Statements(this, host, cache, frame(call).ofCondition(call.table(), binding));
     return statements.holds(

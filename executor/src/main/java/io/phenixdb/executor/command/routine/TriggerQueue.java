@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -14,26 +15,34 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The triggers of one modification. BEFORE triggers fire at once. The changed rows are kept, in a
  * temporary file if need be, until all are written; then the AFTER triggers for rows fire, and last
  * those for the statement. Confined to the statement's thread.
+ *
+ * <p>In PostgreSQL's dialect, a row that an UPDATE moves to another partition fires the row
+ * triggers for DELETE and INSERT after those of BEFORE UPDATE, and none of AFTER UPDATE.
  */
 final class TriggerQueue implements Triggers {
   private final RoutineRunner routines;
@@ -41,11 +50,18 @@ final class TriggerQueue implements Triggers {
   private final Map<Long, List<TriggerDefinition>> enabled = new HashMap<>();
   private final Map<Key, Queued> queued = new LinkedHashMap<>();
 
-  private record Key(long tableId, Event event) {}
+  private final Map<Long, Optional<RowMovement>> movements = new HashMap<>();
 
-  /** The rows of one kind of change of a table, with the triggers that it fires. */
+  /** A kind of change; {@code ofMoves} if it is one half of moving rows between partitions. */
+  private record Key(long tableId, Event event, boolean ofMoves) {}
+
+  /**
+   * The rows of one kind of change of a table, with the triggers that it fires.
+   *
+   * @param moved the positions of the kept rows that have changed their partition
+   */
   private record Queued(
-      Change change, List<TriggerDefinition> triggers, Rows oldRows, Rows newRows) {
+      Change change, List<TriggerDefinition> triggers, Rows oldRows, Rows newRows, BitSet moved) {
     List<TriggerDefinition> of(boolean before, boolean eachRow) {
       return triggers.stream()
           .filter(each -> each.before() == before && each.eachRow() == eachRow)
@@ -94,8 +110,12 @@ final class TriggerQueue implements Triggers {
   }
 
   private Queued queue(Change change) {
+    return queue(change, false);
+  }
+
+  private Queued queue(Change change, boolean ofMoves) {
     TableDefinition table = change.table();
-    Key key = new Key(table.id(), change.event());
+    Key key = new Key(table.id(), change.event(), ofMoves);
     Queued queue = queued.get(key);
     if (queue == null) {
       DeclaredType.Row type =
@@ -106,15 +126,23 @@ final class TriggerQueue implements Triggers {
       queue =
           new Queued(
               change,
-              enabled(table).stream().filter(trigger -> fires(trigger, change)).toList(),
+              enabled(table).stream()
+                  .filter(trigger -> fires(trigger, change) && (trigger.eachRow() || !ofMoves))
+                  .toList(),
               new Rows(type, context()),
-              new Rows(type, context()));
+              new Rows(type, context()),
+              new BitSet());
       queued.put(key, queue);
       for (TriggerDefinition trigger : queue.of(true, false)) {
         fire(queue.call(trigger, null, null), Map.of());
       }
     }
     return queue;
+  }
+
+  /** The DELETE or the INSERT of the rows that an UPDATE moves. */
+  private Queued half(Queued update, Event event) {
+    return queue(Change.of(update.change().table(), event), true);
   }
 
   private static boolean fires(TriggerDefinition trigger, Change change) {
@@ -193,15 +221,74 @@ final class TriggerQueue implements Triggers {
                 IntStream.range(0, table.columns().size()).toArray(),
                 new ScanStatistics());
     Passed passed = before(queue, old, rows);
+    Batch replaced = passed.positions() instanceof int[] left ? old.select(left, left.length) : old;
+    if (rows != null
+        && movement(queue.change()).orElse(null) instanceof RowMovement movement
+        && movement.find(replaced, passed.rows()) instanceof BitSet moving
+        && !moving.isEmpty()) {
+      return move(queue, rowIds, replaced, passed, moving);
+    }
     if (queue.keepsRows()) {
-      queue
-          .oldRows()
-          .add(passed.positions() instanceof int[] left ? old.select(left, left.length) : old);
+      queue.oldRows().add(replaced);
       if (rows != null) {
         queue.newRows().add(passed.rows());
       }
     }
     return passed;
+  }
+
+  /** Empty if it makes no difference to any trigger whether the rows of an UPDATE move. */
+  private Optional<RowMovement> movement(Change update) {
+    TableDefinition table = update.table();
+    if (table.partitioning() == null || !host.planning().dialect().isPostgres()) {
+      return Optional.empty();
+    }
+    return movements.computeIfAbsent(
+        table.id(),
+        _ ->
+            enabled(table).stream()
+                .filter(each ->
+                    each.eachRow()
+                        && !(each.before() && each.events().equals(List.of(Event.UPDATE))))
+                .findFirst()
+                .map(trigger -> new RowMovement(routines, update, trigger)));
+  }
+
+  /**
+   * Fires the BEFORE triggers for DELETE and INSERT of the moving rows, and queues all rows.
+   *
+   * @param old the old values of the rows that have passed the triggers for UPDATE
+   */
+  private Passed move(Queued update, long[] rowIds, Batch old, Passed passed, BitSet moving) {
+    Queued deletes = half(update, Event.DELETE);
+    List<Batch> written = new ArrayList<>(List.of(old.select(new int[0], 0)));
+    IntStream.Builder positions = IntStream.builder();
+    LongStream.Builder vanished = LongStream.builder();
+    for (int i = 0; i < old.size(); i++) {
+      int position = passed.positions() instanceof int[] left ? left[i] : i;
+      Batch oldRow = old.select(new int[] {i}, 1);
+      Batch newRow = passed.rows().select(new int[] {i}, 1);
+      if (moving.get(i)) {
+        if (before(deletes, oldRow, null).rows().size() == 0) {
+          continue;
+        }
+        newRow = before(half(update, Event.INSERT), null, newRow).rows();
+        if (newRow.size() == 0) {
+          deletes.oldRows().add(oldRow);
+          vanished.add(rowIds[position]);
+          continue;
+        }
+        update.moved().set(Math.toIntExact(update.oldRows().count()));
+      }
+      update.oldRows().add(oldRow);
+      update.newRows().add(newRow);
+      positions.add(position);
+      written.add(newRow);
+    }
+    List<DataType> types =
+        update.change().table().columns().stream().map(ColumnDefinition::type).toList();
+    return new Passed(
+        positions.build().toArray(), Columns.concat(written, types), vanished.build().toArray());
   }
 
   /**
@@ -334,21 +421,31 @@ final class TriggerQueue implements Triggers {
     for (Queued queue : queued.values()) {
       List<TriggerDefinition> triggers = queue.of(false, true);
       long count =
-          triggers.isEmpty() ? 0 : Math.max(queue.oldRows().count(), queue.newRows().count());
+          triggers.isEmpty() && queue.moved().isEmpty()
+              ? 0
+              : Math.max(queue.oldRows().count(), queue.newRows().count());
       for (long i = 0; i < count; i++) {
         Row old = queue.oldRows().next();
         Row now = queue.newRows().next();
-        triggers.forEach(trigger ->
-            after(
-                queue,
-                queue.call(
-                    trigger,
-                    old == null ? null : old.values(),
-                    now == null ? null : now.values())));
+        if (i < queue.moved().length() && queue.moved().get((int) i)) {
+          afterRow(half(queue, Event.DELETE), old, null);
+          afterRow(half(queue, Event.INSERT), null, now);
+        } else {
+          afterRow(queue, old, now);
+        }
       }
     }
     for (Queued queue : List.copyOf(queued.values()).reversed()) {
       queue.of(false, false).forEach(trigger -> after(queue, queue.call(trigger, null, null)));
+    }
+  }
+
+  private void afterRow(Queued queue, @Nullable Row old, @Nullable Row now) {
+    for (TriggerDefinition trigger : queue.of(false, true)) {
+      after(
+          queue,
+          queue.call(
+              trigger, old == null ? null : old.values(), now == null ? null : now.values()));
     }
   }
 

@@ -6,9 +6,7 @@ import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +25,10 @@ sealed interface Variable {
     private @Nullable Object value;
     private boolean constant;
     private boolean notNull;
+
+    /** Whether it is a field whose assignment of NULL has turned a NULL row into a row of NULLs. */
+    private boolean assignedNull;
+
     private Block.@Nullable Cursor query;
     private Consumer<Value> constraints = UNCONSTRAINED;
 
@@ -79,6 +81,7 @@ sealed interface Variable {
 
     void assign(Value other, ExecutionContext context) {
       set(other.as(type.type(), context));
+      assignedNull |= value == null && context.dialect().isPostgres();
     }
 
     /** Takes a value in the layout of its type. */
@@ -158,8 +161,9 @@ sealed interface Variable {
 
     Row get() {
       @Nullable Object[] values = fields.stream().map(field -> field.value).toArray();
-      return new Row(
-          type, absent && Arrays.stream(values).allMatch(Objects::isNull) ? null : values);
+      boolean isNull =
+          absent && fields.stream().allMatch(field -> field.value == null && !field.assignedNull);
+      return new Row(type, isNull ? null : values);
     }
 
     void assign(Row given, ExecutionContext context) {
@@ -169,7 +173,9 @@ sealed interface Variable {
       }
       absent = row.values() == null;
       for (int i = 0; i < fields.size(); i++) {
-        fields.get(i).assign(row.get(i), context);
+        Scalar field = fields.get(i);
+        field.set(row.get(i).as(field.type.type(), context));
+        field.assignedNull = false;
       }
       if (constraints != null) {
         constraints.accept(get().packed());

@@ -296,12 +296,10 @@ final class ConflictRun {
       rowIds = Arrays.copyOf(rowIds, kept);
     }
     Triggers.Passed passed =
-        writer
-            .triggers()
-            .update(
-                new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()),
-                rowIds,
-                ProjectOperator.project(both, update, context));
+        writer.beforeUpdate(
+            new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()),
+            rowIds,
+            ProjectOperator.project(both, update, context));
     rowIds = passed.of(rowIds);
     if (passed.positions() instanceof int[] left) {
       for (int i = 0; i < left.length; i++) {

@@ -99,7 +99,7 @@ public final class MergeModification extends Modification {
     private void update(Batch rows) {
       if (rows.size() > 0) {
         long[] rowIds = targets(rows);
-        Triggers.Passed passed = writer.triggers().update(updates, rowIds, values(rows));
+        Triggers.Passed passed = writer.beforeUpdate(updates, rowIds, values(rows));
         evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
         Batch returned = output.updated(passed.rows(), passed.of(rowIds));
         writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);

@@ -36,6 +36,15 @@ interface RowWriter {
   /** Deletes rows. */
   void delete(TableDefinition table, long[] rowIds);
 
+  /** Fires the BEFORE triggers of an update, and deletes the rows that they make vanish. */
+  default Triggers.Passed beforeUpdate(Triggers.Change change, long[] rowIds, Batch rows) {
+    Triggers.Passed passed = triggers().update(change, rowIds, rows);
+    if (passed.vanished().length > 0) {
+      delete(change.table(), passed.vanished());
+    }
+    return passed;
+  }
+
   /** The triggers of the statement. */
   Triggers triggers();
 

@@ -49,9 +49,8 @@ public final class UpdateModification extends Modification {
         }
         long[] rowIds = rowIds((LongColumn) rows.column(0));
         Triggers.Passed passed =
-            writer
-                .triggers()
-                .update(change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
+            writer.beforeUpdate(
+                change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
         Batch values = passed.rows();
         if (values.size() == 0) {
           return;

@@ -94,14 +94,20 @@ public final class PartitionConditions {
 
   /** The same for the row in a variable of a routine. */
   public String within(long viewId, String variable) {
+    return "EXISTS (SELECT 1 FROM " + candidate(variable) + " WHERE " + within(viewId) + ")";
+  }
+
+  /** Whether the rows in two variables of a routine belong to different partitions. */
+  public String areApart(String variable, String other) {
+    String select = "(SELECT " + objectId(table.id()) + " FROM ";
+    return select + candidate(variable) + ") <> " + select + candidate(other) + ")";
+  }
+
+  private String candidate(String variable) {
     return table.visibleColumns().stream()
         .map(column -> Identifiers.text(column.name()))
         .map(column -> variable + "." + column + " AS " + column)
-        .collect(
-            Collectors.joining(
-                ", ",
-                "EXISTS (SELECT 1 FROM (SELECT ",
-                ") AS candidate WHERE " + within(viewId) + ")"));
+        .collect(Collectors.joining(", ", "(SELECT ", ") AS candidate"));
   }
 
   /** The OID of the lowest partition that a row is in, or that of the object with an id. */
