@@ -143,6 +143,31 @@ class DumpClientTest {
   }
 
   @Test
+  void restoredTriggersFireForTheRowsOfTheirPartitions() throws Exception {
+    source.run(
+        "CREATE TABLE sale (day INT) PARTITION BY RANGE (day)",
+        "CREATE TABLE early PARTITION OF sale FOR VALUES FROM (0) TO (10)",
+        "CREATE TABLE late PARTITION OF sale FOR VALUES FROM (10) TO (20)",
+        "CREATE TABLE fired (what TEXT)",
+        "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN INSERT INTO fired"
+            + " VALUES (concat(TG_ARGV[0], NEW.day, -OLD.day)); RETURN NULL; END$$",
+        "CREATE TRIGGER shared AFTER INSERT OR DELETE ON sale FOR EACH ROW EXECUTE FUNCTION note('s')",
+        "CREATE TRIGGER own AFTER INSERT ON early FOR EACH ROW WHEN (NEW.day > 1) EXECUTE FUNCTION note('e')",
+        "CREATE TRIGGER own AFTER DELETE ON late FOR EACH ROW EXECUTE FUNCTION note('l')",
+        "CREATE TRIGGER idle AFTER INSERT ON late FOR EACH ROW EXECUTE FUNCTION note('i')",
+        "ALTER TABLE early DISABLE TRIGGER shared",
+        "ALTER TABLE late DISABLE TRIGGER idle");
+    assertEquals("", psql(target, dump(source)));
+    String changes =
+        "INSERT INTO sale VALUES (1), (2), (11); DELETE FROM sale; SELECT what FROM fired ORDER BY 1;";
+    for (RunningServer server : List.of(source, target)) {
+      assertEquals(
+          List.of("e2", "l-11", "s-11", "s11"),
+          programs(server).run(changes, "psql", "-X", "-qAt").lines().toList());
+    }
+  }
+
+  @Test
   void circularRowsLoadWithDisabledTriggers() throws Exception {
     source.run(
         "CREATE TABLE hen (id INT PRIMARY KEY, egg INT)",

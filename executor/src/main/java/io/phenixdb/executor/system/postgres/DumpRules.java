@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.printer.dump.FlattenedTriggers;
 import io.phenixdb.planner.printer.dump.PostgresSupplement;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,11 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
     return schemas.forDump()
         && relation.table() instanceof TableDefinition table
         && supplement(table).isDumpedAsTable();
+  }
+
+  /** A trigger as the client is shown it. */
+  TriggerDefinition shown(TriggerDefinition trigger) {
+    return schemas.forDump() ? FlattenedTriggers.of(trigger, objects.catalog()) : trigger;
   }
 
   private PostgresSupplement supplement(TableDefinition table) {
@@ -57,7 +64,10 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
         .orElse(null);
   }
 
-  /** Aggregates follow those that they read; views follow the graphs and text indexes they use. */
+  /**
+   * Aggregates follow those that they read, and partitions their table; views follow the graphs and
+   * text indexes they use.
+   */
   void dependencies(CatalogRows rows) {
     if (!schemas.forDump()) {
       return;
@@ -71,6 +81,9 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
       TableDefinition own = view.table();
       boolean continuous = own != null && own.continuous() != null;
       long rule = own != null && continuous ? oid(own.id()) : ObjectIds.ruleOf(view.oid());
+      if (catalog.partitioned(view.oid() - ObjectIds.FIRST_OWN) instanceof TableDefinition whole) {
+        add(rows, rule, "pg_class", ObjectIds.of(whole.id()));
+      }
       for (QualifiedName name : PostgresText.relations(sql)) {
         if (catalog.graph(name) instanceof PropertyGraphDefinition graph) {
           add(rows, rule, "pg_rewrite", oid(PostgresSupplement.tableOf(graph)));

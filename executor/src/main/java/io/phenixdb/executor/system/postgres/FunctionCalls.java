@@ -312,7 +312,7 @@ final class FunctionCalls implements CatalogCalls {
             dialects.of(
                 ObjectIds.of(trigger.tableId()),
                 text -> text.kind() == StoredText.Kind.TRIGGER && text.partId() == trigger.id()),
-            functions.definition(trigger, objects))
+            functions.definition(new DumpRules(objects, schemas).shown(trigger), objects))
         : null;
   }
 

@@ -122,7 +122,9 @@ final class RelationRows {
     Catalog catalog = objects.catalog();
     long id = relation.oid() - ObjectIds.FIRST_OWN;
     long ownerId = catalog.partitioned(id) instanceof TableDefinition parent ? parent.id() : id;
-    return catalog.triggersOf(ownerId).stream().anyMatch(trigger -> trigger.relationId() == id)
+    return catalog.triggersOf(ownerId).stream()
+            .map(new DumpRules(objects, schemas)::shown)
+            .anyMatch(trigger -> trigger.relationId() == id)
         || (relation.table() instanceof TableDefinition table
             && !(table.foreignKeys().isEmpty() && catalog.childrenOf(id).isEmpty()));
   }
@@ -246,7 +248,8 @@ final class RelationRows {
   }
 
   void triggers(CatalogRows rows) {
-    for (TriggerDefinition trigger : rows.wanted().triggers()) {
+    for (TriggerDefinition stored : rows.wanted().triggers()) {
+      TriggerDefinition trigger = new DumpRules(objects, schemas).shown(stored);
       int kind =
           (trigger.eachRow() ? 1 : 0)
               | switch (objects.catalog().timingOf(trigger)) {
