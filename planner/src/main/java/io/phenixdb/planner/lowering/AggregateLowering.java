@@ -30,7 +30,7 @@ final class AggregateLowering {
         call.isDistinct(),
         call.filterArg,
         ordering,
-        TypeMapping.expressionType(call.getType()),
+        TypeMapping.dataType(call.getType()),
         name);
   }
 }

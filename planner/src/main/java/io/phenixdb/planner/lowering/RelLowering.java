@@ -273,7 +273,7 @@ public final class RelLowering implements PlanLowering {
   }
 
   private PhysicalPlan union(Union union) {
-    List<PlanColumn> columns = columns(union.getRowType());
+    List<PlanColumn> columns = PlanLowering.mergedColumns(union);
     List<PhysicalPlan> inputs = new ArrayList<>();
     for (RelNode input : union.getInputs()) {
       inputs.add(converted(lower(input), columns));
@@ -293,7 +293,7 @@ public final class RelLowering implements PlanLowering {
 
   private PhysicalPlan setOperation(
       List<RelNode> inputs, RelNode rel, boolean intersect, boolean all) {
-    List<PlanColumn> columns = columns(rel.getRowType());
+    List<PlanColumn> columns = PlanLowering.mergedColumns(rel);
     PhysicalPlan result = converted(lower(inputs.get(0)), columns);
     for (RelNode input : inputs.subList(1, inputs.size())) {
       result =
@@ -318,7 +318,7 @@ public final class RelLowering implements PlanLowering {
   }
 
   private PhysicalPlan values(Values values) {
-    List<PlanColumn> columns = columns(values.getRowType());
+    List<PlanColumn> columns = PlanLowering.mergedColumns(values);
     List<List<Expression>> rows = new ArrayList<>();
     for (List<RexLiteral> tuple : values.getTuples()) {
       List<Expression> row = new ArrayList<>();

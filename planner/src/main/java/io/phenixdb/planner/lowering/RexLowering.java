@@ -76,6 +76,11 @@ final class RexLowering {
     return TypeMapping.expressionType(node.getType());
   }
 
+  /** A result of type CHAR stays one, so that its padding goes on being ignored. */
+  private static DataType resultType(RexCall call) {
+    return TypeMapping.dataType(call.getType());
+  }
+
   private Expression call(RexCall call) {
     return switch (call.getOperator()) {
       case BuiltinOperator operator -> function(operator.function(), call);
@@ -138,14 +143,15 @@ final class RexLowering {
   }
 
   private Expression function(ScalarFunction function, RexCall call) {
-    return new Expression.Call(function, operands(call), type(call));
+    return new Expression.Call(function, operands(call), resultType(call));
   }
 
   private Expression ofResultType(ScalarFunction function, RexCall call) {
+    DataType type = resultType(call);
     return new Expression.Call(
         function,
-        operands(call).stream().map(operand -> cast(operand, type(call), false)).toList(),
-        type(call));
+        operands(call).stream().map(operand -> cast(operand, type, false)).toList(),
+        type);
   }
 
   private Expression chain(ScalarFunction function, RexCall call) {
@@ -203,14 +209,14 @@ final class RexLowering {
 
   private Expression choice(RexCall call) {
     List<Expression> operands = operands(call);
+    DataType type = resultType(call);
     List<Expression> conditions = new ArrayList<>();
     List<Expression> results = new ArrayList<>();
     for (int i = 0; i + 1 < operands.size(); i += 2) {
       conditions.add(operands.get(i));
-      results.add(cast(operands.get(i + 1), type(call), false));
+      results.add(cast(operands.get(i + 1), type, false));
     }
-    return new Expression.Case(
-        conditions, results, cast(operands.getLast(), type(call), false), type(call));
+    return new Expression.Case(conditions, results, cast(operands.getLast(), type, false), type);
   }
 
   private Expression search(RexCall call) {

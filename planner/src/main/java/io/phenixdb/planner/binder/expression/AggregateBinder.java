@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -57,6 +59,9 @@ final class AggregateBinder {
 
   /** The sum of ten billion such numbers still fits a DECIMAL. */
   private static final int MAX_SUMMED_DIGITS = 28;
+
+  /** The largest length of a VARCHAR in PostgreSQL. */
+  private static final int MAX_POSTGRES_LENGTH = 10_485_760;
 
   private final ExpressionBinder binder;
   private final Expressions make;
@@ -182,6 +187,7 @@ final class AggregateBinder {
           "JSONB_OBJECT_AGG_STRICT",
           "JSON_OBJECTAGG" ->
           json("_OBJECT_OF", 2);
+      case "ARRAY_AGG" -> plain(name, arguments, arrayType());
       case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, arguments);
       case "MODE" ->
           plain(
@@ -200,6 +206,27 @@ final class AggregateBinder {
   }
 
   private RexNode plain(String name, List<RexNode> values) {
+    return plain(name, values, null);
+  }
+
+  /**
+   * PostgreSQL collects CHAR and VARCHAR values in arrays of these types. A VARCHAR without a
+   * length would be shown as TEXT, so it gets the largest one. Null for the declared result type.
+   */
+  private @Nullable RelDataType arrayType() {
+    DataType element =
+        arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
+    if (!binder.coercion().dialect().isPostgres()
+        || !Casts.isText(element)
+        || element.precision() == DataType.UNBOUNDED) {
+      return null;
+    }
+    DataType unlimited = DataType.varchar(Math.max(element.precision(), MAX_POSTGRES_LENGTH));
+    return make.arrayOf(make.type(element.kind() == TypeKind.CHAR ? element : unlimited, true));
+  }
+
+  /** An aggregate of the registry, with another result type unless that is null. */
+  private RexNode plain(String name, List<RexNode> values, @Nullable RelDataType type) {
     OverloadResolver.Resolved<AggregateFunction> resolved = resolve(name, values);
     AggregateFunction function = resolved.overload().function();
     if (function == AggregateFunction.GROUPING) {
@@ -223,7 +250,7 @@ final class AggregateBinder {
                 syntax.isDistinct(),
                 condition,
                 ORDER_SENSITIVE.contains(function) ? orderOf(inputs.getFirst()) : List.of(),
-                make.type(resolved.type(), true)));
+                make.type(Objects.requireNonNullElse(type, resolved.type()), true)));
     boolean counts =
         function == AggregateFunction.REGR_COUNT
             || function == AggregateFunction.APPROX_COUNT_DISTINCT;

@@ -195,8 +195,17 @@ public final class Comparisons {
         : new Pair(left, right);
   }
 
+  /**
+   * PostgreSQL compares a VARCHAR as a CHAR, but not a TEXT, which is our VARCHAR without a length.
+   */
+  private boolean isComparedAsChar(DataType type) {
+    return coercion.dialect().isPostgres()
+        && type.kind() == TypeKind.VARCHAR
+        && type.precision() != DataType.UNBOUNDED;
+  }
+
   private RexNode trimmed(RexNode value) {
-    if (value instanceof RexDynamicParam) {
+    if (value instanceof RexDynamicParam || isComparedAsChar(typeOf(value))) {
       return make.builder()
           .makeCall(new BuiltinOperator(TextFunction.TRIM_TRAILING, value.getType()), value);
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.convention;
 
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -45,4 +46,18 @@ public interface PlanLowering {
 
   /** The estimates of a relational expression with some remarks. */
   PlanNotes notes(RelNode rel, String... remarks);
+
+  /**
+   * The columns of a set operation or of VALUES. A CHAR stays one, so that its padding goes on
+   * being ignored.
+   */
+  static List<PlanColumn> mergedColumns(RelNode rel) {
+    return rel.getRowType().getFieldList().stream()
+        .map(field ->
+            new PlanColumn(
+                field.getName(),
+                TypeMapping.dataType(field.getType()),
+                field.getType().isNullable()))
+        .toList();
+  }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
@@ -56,7 +57,7 @@ final class GeneratedValues {
 
   /** The terms of an array are its elements. */
   private static Expression terms(Expression value, ColumnDefinition column) {
-    if (value.type().kind() == TypeKind.VARCHAR) {
+    if (Casts.isText(value.type())) {
       return new Expression.Call(TrigramFunction.TRIGRAM_TERMS, List.of(value), column.type());
     }
     if (value.type().kind() == TypeKind.JSON) {

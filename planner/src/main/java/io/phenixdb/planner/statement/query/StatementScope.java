@@ -396,7 +396,7 @@ public final class StatementScope implements QueryPlanning {
     return subquery.getKind() == SqlKind.EXISTS
         ? new Expression.ExistsSubquery(plan(TopNPlanner.firstRow(subquery.rel), subqueries))
         : new Expression.ScalarSubquery(
-            plan(subquery.rel, subqueries), TypeMapping.expressionType(subquery.getType()));
+            plan(subquery.rel, subqueries), TypeMapping.dataType(subquery.getType()));
   }
 
   @Override
