@@ -244,6 +244,7 @@ public final class EmbeddedDatabase implements Database {
                 engine,
                 registry,
                 statements,
+                statistics,
                 new TuningRows(advisor, tuner.log()),
                 monitor,
                 meters,

@@ -16,6 +16,7 @@ import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.executor.system.postgres.DatabaseCounters;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
+import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -47,6 +48,7 @@ public final class SystemTableProvider implements SystemTables {
       StorageEngine engine,
       SessionRegistry sessions,
       StatementStatistics statements,
+      TableStatistics samples,
       TuningRows tuning,
       Monitor monitor,
       MeterRegistry meters,
@@ -58,7 +60,8 @@ public final class SystemTableProvider implements SystemTables {
     KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
     this.engine = engine;
     this.counters = new DatabaseCounters(engine, meters, statements.resetMillis());
-    this.postgres = new PostgresCatalog(engine, sessions, statements, counters, viewColumns::of);
+    this.postgres =
+        new PostgresCatalog(engine, sessions, statements, counters, samples, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));

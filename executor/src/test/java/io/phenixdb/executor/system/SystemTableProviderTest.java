@@ -32,6 +32,7 @@ class SystemTableProviderTest {
               engine,
               new SessionRegistry(() -> {}),
               new StatementStatistics(Clock.systemUTC(), 1),
+              _ -> 0,
               new TuningRows(null, new DecisionLog()),
               null,
               new SimpleMeterRegistry(),

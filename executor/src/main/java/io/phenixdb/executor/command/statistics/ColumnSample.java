@@ -35,7 +35,7 @@ final class ColumnSample {
   private static final int MAX_VALUES = 16_384;
   private static final int HISTOGRAM_BOUNDS = 101;
   private static final int MAX_COMMON = 32;
-  private static final int MAX_BOUND_BYTES = 64;
+  private static final int MAX_BOUND_BYTES = ColumnStatistics.MAX_VALUE_BYTES;
 
   /** A value is common when it comes so many times as often as the average. */
   private static final double COMMON_FACTOR = 1.25;

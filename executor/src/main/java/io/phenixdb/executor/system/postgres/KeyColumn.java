@@ -39,14 +39,14 @@ enum KeyColumn {
       pg_views.viewname pg_matviews.matviewname pg_indexes.tablename pg_indexes.indexname
       pg_sequences.sequencename pg_policies.tablename pg_stat_user_tables.relname
       pg_stat_all_tables.relname pg_statio_user_tables.relname pg_statio_all_tables.relname
-      pg_stat_user_indexes.relname
+      pg_stat_user_indexes.relname pg_stats.tablename
       """),
   /** The OID or the name of the member's schema. */
   SCHEMA(
       """
       pg_class.relnamespace pg_type.typnamespace pg_constraint.connamespace pg_proc.pronamespace
       pg_tables.schemaname pg_views.schemaname pg_matviews.schemaname pg_indexes.schemaname
-      pg_sequences.schemaname pg_policies.schemaname
+      pg_sequences.schemaname pg_policies.schemaname pg_stats.schemaname
       """),
   /** The name of the schema that the row describes. */
   SCHEMA_NAME("pg_namespace.nspname"),

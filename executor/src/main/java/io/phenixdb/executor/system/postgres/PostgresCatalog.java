@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.executor.system.directory.ViewColumns;
+import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -78,7 +79,6 @@ public final class PostgresCatalog {
           "pg_stat_sys_tables",
           "pg_stat_user_functions",
           "pg_stat_wal_receiver",
-          "pg_stats",
           "pg_subscription_rel");
 
   /** The OID of the extension that the vector types belong to. */
@@ -95,6 +95,7 @@ public final class PostgresCatalog {
   private final SessionRegistry sessions;
   private final StatementStatistics statements;
   private final DatabaseCounters counters;
+  private final TableStatistics samples;
   private final ViewColumns viewColumns;
 
   /** Most recently used first; guarded by itself. */
@@ -113,7 +114,9 @@ public final class PostgresCatalog {
       SessionRegistry sessions,
       StatementStatistics statements,
       DatabaseCounters counters,
+      TableStatistics samples,
       ViewColumns viewColumns) {
+    this.samples = samples;
     this.counters = counters;
     this.engine = engine;
     this.sessions = sessions;
@@ -215,6 +218,8 @@ public final class PostgresCatalog {
       case "pg_statio_user_tables", "pg_statio_all_tables" -> statistics::tableInput;
       case "pg_stat_user_indexes", "pg_stat_all_indexes" -> statistics::indexes;
       case "pg_statio_user_indexes", "pg_statio_all_indexes" -> statistics::indexInput;
+      case "pg_stats" ->
+          new ColumnStatisticsRows(samples, engine.catalog(), schemas, context)::columns;
       case "pg_stat_database" -> statistics::database;
       case "pg_stat_database_conflicts" -> statistics::conflicts;
       case "pg_stat_wal" -> statistics::log;

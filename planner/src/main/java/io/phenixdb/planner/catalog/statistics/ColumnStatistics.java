@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
 public record ColumnStatistics(
     double distinct, double nullShare, List<CommonValue> common, List<Object> bounds) {
 
+  /** The length to which longer values are cut. */
+  public static final int MAX_VALUE_BYTES = 64;
+
+  /** Whether a common value or a bound has certainly not been cut. */
+  public static boolean isWhole(Object value) {
+    return !(value instanceof byte[] bytes) || bytes.length < MAX_VALUE_BYTES;
+  }
+
   /** A frequent value and its share of all rows. */
   public record CommonValue(Object value, double share) {}
 

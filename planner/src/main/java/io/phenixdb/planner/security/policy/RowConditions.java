@@ -2,6 +2,7 @@ package io.phenixdb.planner.security.policy;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.RowPolicy;
@@ -38,14 +39,7 @@ public final class RowConditions {
 
   /** The conditions for the user of a context, or null when none is in force. */
   public static @Nullable RowConditions of(PlanningContext context, TableDefinition table) {
-    RowSecurity security = context.catalog().rowPolicies().security(table.id());
-    AccessControl access = context.catalog().access();
-    String user = context.user();
-    SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, table.id());
-    boolean passed =
-        !security.enabled()
-            || access.isSuperuser(user)
-            || (access.owns(user, object) && !security.forced());
+    boolean passed = !bind(context.user(), table, context.catalog());
     if (!passed && !context.rowSecurity()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
@@ -54,7 +48,18 @@ public final class RowConditions {
     return passed
         ? null
         : new RowConditions(
-            context.catalog().rowPolicies().of(table.id()), access.withMemberships(user));
+            context.catalog().rowPolicies().of(table.id()),
+            context.catalog().access().withMemberships(context.user()));
+  }
+
+  /** Whether the row security of a table applies to a user. */
+  public static boolean bind(String user, TableDefinition table, Catalog catalog) {
+    RowSecurity security = catalog.rowPolicies().security(table.id());
+    AccessControl access = catalog.access();
+    SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, table.id());
+    return security.enabled()
+        && !access.isSuperuser(user)
+        && (security.forced() || !access.owns(user, object));
   }
 
   /** Which existing rows may be reached by all of some commands. */
