@@ -125,6 +125,7 @@ public final class CalcitePlanner implements StatementPlanner {
       Dialect dialect,
       boolean externalAccess,
       boolean rowSecurity,
+      boolean styledDates,
       List<Object> token,
       GeneratedKeys generatedKeys) {
     Key(Object statement, PlanningContext context) {
@@ -139,6 +140,7 @@ public final class CalcitePlanner implements StatementPlanner {
           context.dialect(),
           context.externalAccess(),
           context.rowSecurity(),
+          context.styledDates(),
           // Tokens that differ only in their tenant share plans.
           context.token() instanceof TokenLimits token
               ? List.of(token.tables(), token.actions(), token.isNarrowed())

@@ -362,6 +362,8 @@ final class SessionOptions {
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.EXACT_SEARCH -> preparer.setExactSearch(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
+      case SettingDefinition.DATE_STYLE ->
+          preparer.setStyledDates(DateStyle.DEFAULT.with(value).format() != DateStyle.Format.ISO);
       case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}
     }

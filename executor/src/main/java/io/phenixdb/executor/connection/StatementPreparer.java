@@ -71,6 +71,7 @@ final class StatementPreparer {
   private Dialect dialect = Dialect.STANDARD;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
+  private boolean styledDates;
 
   private record Key(String sql, GeneratedKeys generatedKeys, ParameterCasts casts) {
     /** The text alone spreads the keys, and this runs for every statement. */
@@ -356,7 +357,8 @@ final class StatementPreparer {
         generatedKeys,
         null,
         Resolution.NONE,
-        token);
+        token,
+        styledDates);
   }
 
   private long newObjectId() {
@@ -402,6 +404,14 @@ final class StatementPreparer {
   void setExactSearch(boolean on) {
     if (exactSearch != on) {
       exactSearch = on;
+      clear();
+    }
+  }
+
+  /** Sets whether the setting datestyle has another format than ISO. */
+  void setStyledDates(boolean on) {
+    if (styledDates != on) {
+      styledDates = on;
       clear();
     }
   }

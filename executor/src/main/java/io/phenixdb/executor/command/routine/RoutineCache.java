@@ -59,6 +59,7 @@ public final class RoutineCache {
       List<String> searchPath,
       @Nullable DefinitionScope definition,
       boolean rowSecurity,
+      boolean styledDates,
       boolean externalAccess) {
     static Key of(long owner, Sql sql, PlanningContext context) {
       return new Key(
@@ -69,6 +70,7 @@ public final class RoutineCache {
           context.searchPath(),
           context.definition(),
           context.rowSecurity(),
+          context.styledDates(),
           context.externalAccess());
     }
   }

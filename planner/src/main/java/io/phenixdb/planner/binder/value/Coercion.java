@@ -4,6 +4,7 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
@@ -39,24 +40,29 @@ public final class Coercion {
   private final Expressions make;
   private final Literals literals;
   private final ParameterTypes parameters;
-  private final Supplier<Dialect> dialect;
+  private final Supplier<PlanningContext> context;
   private @Nullable ResolvedNames recorder;
 
   /**
    * Conversions that record the types of parameters.
    *
-   * @param dialect that of the text being bound: the statement's, or a stored definition's
+   * @param context that of the text being bound: the statement's, or a stored definition's
    */
-  public Coercion(Expressions make, ParameterTypes parameters, Supplier<Dialect> dialect) {
+  public Coercion(Expressions make, ParameterTypes parameters, Supplier<PlanningContext> context) {
     this.make = make;
-    this.literals = new Literals(make, dialect);
+    this.literals = new Literals(make, () -> context.get().dialect());
     this.parameters = parameters;
-    this.dialect = dialect;
+    this.context = context;
   }
 
   /** The dialect of the text being bound. Do not keep it: it changes inside a definition. */
   public Dialect dialect() {
-    return dialect.get();
+    return context.get().dialect();
+  }
+
+  /** See {@link PlanningContext#followsDateStyle}. */
+  boolean followsDateStyle() {
+    return context.get().followsDateStyle();
   }
 
   /** Makes the expressions. */
@@ -262,7 +268,7 @@ public final class Coercion {
     }
     DataType to = TypeMapping.dataType(target);
     noteComputed(typeOf(node), to);
-    if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(node)) {
+    if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(this, node)) {
       return convert(PostgresTexts.of(make, node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);

@@ -36,9 +36,10 @@ final class PostgresTexts {
   private PostgresTexts() {}
 
   /** Whether the text of a value differs. */
-  static boolean differs(RexNode value) {
+  static boolean differs(Coercion coercion, RexNode value) {
     DataType type = Expressions.typeOf(value);
     return isInterval(type)
+        || (Casts.isMoment(type) && coercion.followsDateStyle())
         || type.layout() == Layout.DOUBLE
         || type.kind() == TypeKind.VECTOR
         || type.is(ExtendedKind.VECTOR)
@@ -70,7 +71,7 @@ final class PostgresTexts {
   private static RexNode written(Coercion coercion, RexNode value, boolean asText) {
     DataType type = Expressions.typeOf(value);
     if (asText
-        && (differs(value)
+        && (differs(coercion, value)
             || type.kind() == TypeKind.BOOLEAN
             || type.kind() == TypeKind.CHAR
             || type.is(ExtendedKind.INET))) {

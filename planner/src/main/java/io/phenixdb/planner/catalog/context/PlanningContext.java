@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param definition the stored definition that is being planned, which takes the place of the
  *     search path; null for the statement's own text
  * @param token the limits of the session's token; null if it has logged in without one
+ * @param styledDates whether the setting datestyle has another format than ISO
  */
 public record PlanningContext(
     Catalog catalog,
@@ -68,7 +69,8 @@ public record PlanningContext(
     GeneratedKeys generatedKeys,
     @Nullable DefinitionScope definition,
     Resolution resolution,
-    @Nullable TokenLimits token) {
+    @Nullable TokenLimits token,
+    boolean styledDates) {
 
   /** What PostgreSQL calls the default schema. */
   public static final String POSTGRES_DEFAULT_SCHEMA = "public";
@@ -110,7 +112,8 @@ public record PlanningContext(
         generatedKeys,
         null,
         Resolution.NONE,
-        null);
+        null,
+        false);
   }
 
   /** The schemas where unqualified names are looked up, in this order. */
@@ -211,6 +214,22 @@ public record PlanningContext(
     return dialect.isPostgres() && name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.hasSchema(name);
   }
 
+  /**
+   * Whether a date that is cast to text follows the setting datestyle. It never does in the
+   * definitions of a table, whose results are stored and must not depend on the session.
+   */
+  public boolean followsDateStyle() {
+    if (!styledDates || !dialect.isPostgres()) {
+      return false;
+    }
+    if (definition != null) {
+      return catalog.view(definition.objectId()) != null
+          && catalog.partitioned(definition.objectId()) == null;
+    }
+    return !(resolution.binding() instanceof Binding binding)
+        || catalog.table(binding.ownerId()) == null;
+  }
+
   /** The type of a name that users have defined, or null; the default schema's is always found. */
   public @Nullable TypeDefinition findType(List<String> names) {
     TypeDefinition type = find(names, catalog::type);
@@ -255,7 +274,8 @@ public record PlanningContext(
         generatedKeys,
         definition,
         resolution,
-        token);
+        token,
+        styledDates);
   }
 
   /** The same for examining definitions: in a catalog, with all privileges and no statistics. */
@@ -380,7 +400,8 @@ public record PlanningContext(
         generatedKeys,
         scope,
         other,
-        limits);
+        limits,
+        styledDates);
   }
 
   private record LocalStatistics(TableStatistics all) implements TableStatistics {

@@ -107,8 +107,7 @@ public final class StatementScope implements QueryPlanning {
     this.user = new ActingUser(context, query -> bind(query).rel());
     this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
     this.coercion =
-        new Coercion(
-            new Expressions(builder, constants), parameterTypes, () -> user.context().dialect());
+        new Coercion(new Expressions(builder, constants), parameterTypes, user::context);
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
 
