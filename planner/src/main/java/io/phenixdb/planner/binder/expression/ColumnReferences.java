@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -95,7 +96,7 @@ public final class ColumnReferences {
   /** The same with its origin. */
   public Column column(SqlIdentifier name, Scope scope) {
     if (name.isStar()) {
-      return new Column("", wholeRow(source(name, scope)));
+      return new Column("", rowValue(source(name, scope)));
     }
     Column column = name.isSimple() ? simple(name, scope) : qualified(name, scope);
     if (column.constant() != null) {
@@ -141,7 +142,7 @@ public final class ColumnReferences {
     }
     Source source = scope.source(name.names, name);
     if (source != null) {
-      return source.scalar() ? source.columns().getFirst() : new Column(text, wholeRow(source));
+      return source.scalar() ? source.columns().getFirst() : new Column(text, rowValue(source));
     }
     if (text.equals(XMIN)
         && Namespace.find(scope.names().columns(), HiddenColumns.ROW_ID, name)
@@ -308,13 +309,37 @@ public final class ColumnReferences {
     return source;
   }
 
+  /**
+   * The operand of {@code (row).name} or {@code (row).*}, whose fields have the names of aliases.
+   */
+  public RexNode dotted(SqlNode operand, Scope scope) {
+    RexNode value = functions.coercion().resolved(expressions.apply(operand, scope));
+    if (operand instanceof SqlIdentifier name
+        && (name.isSimple() || name.isStar())
+        && scope.source(name.isStar() ? name.skipLast(1).names : name.names, name)
+            instanceof Source source
+        && source.table() != null
+        && value.equals(rowValue(source))) {
+      return wholeRow(source, Column::name);
+    }
+    return value;
+  }
+
+  /** In PostgreSQL's dialect a row of a table has the table's type, whatever its aliases are. */
+  private RexNode rowValue(Source source) {
+    boolean typed = source.table() != null && functions.coercion().dialect().isPostgres();
+    return wholeRow(
+        source,
+        column ->
+            typed && column.origin() instanceof Origin origin ? origin.column() : column.name());
+  }
+
   /** The row is NULL where an outer join found none. */
-  private RexNode wholeRow(Source source) {
+  private RexNode wholeRow(Source source, Function<Column, String> fieldName) {
     List<Column> columns = source.visible();
     RexNode row =
         rows.row(
-            columns.stream().map(Column::name).toList(),
-            columns.stream().map(Column::value).toList());
+            columns.stream().map(fieldName).toList(), columns.stream().map(Column::value).toList());
     return source.optional() ? make.when(isPresent(source), row) : row;
   }
 

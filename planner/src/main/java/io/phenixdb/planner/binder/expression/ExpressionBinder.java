@@ -154,7 +154,7 @@ public final class ExpressionBinder {
       case ARRAY_VALUE_CONSTRUCTOR -> array(call, scope);
       case DOT ->
           columns.field(
-              value(call.operand(0), scope),
+              columns.dotted(call.operand(0), scope),
               call.operand(1),
               call.<SqlIdentifier>operand(1).names.size() - 1,
               call);

@@ -59,13 +59,25 @@ final class JsonSyntax {
   private RexNode constructor(SqlCall call, String withNulls, String withoutNulls) {
     boolean absent =
         call.<SqlLiteral>operand(0).getValue() == SqlJsonConstructorNullClause.ABSENT_ON_NULL;
+    List<RexNode> arguments =
+        binder.bind(call.getOperandList().subList(1, call.operandCount()), scope);
+    boolean ofArrays =
+        coercion.dialect().isPostgres()
+            && CallBinder.nameOf(call).equals("JSON_OBJECT")
+            && arguments.size() == 2
+            && arguments.stream().allMatch(JsonSyntax::isArray);
     return binder
         .functions()
         .call(
             new Call(
-                absent ? withoutNulls : withNulls,
-                binder.bind(call.getOperandList().subList(1, call.operandCount()), scope),
-                call));
+                ofArrays ? "$JSON_OBJECT" : absent ? withoutNulls : withNulls, arguments, call));
+  }
+
+  /** PostgreSQL's json_object takes an array of names and an array of values. */
+  private static boolean isArray(RexNode argument) {
+    return Untyped.textOf(argument) instanceof String text
+        ? text.startsWith("{") && text.endsWith("}")
+        : Expressions.typeOf(argument).component() != null;
   }
 
   private RexNode document(SqlCall call) {

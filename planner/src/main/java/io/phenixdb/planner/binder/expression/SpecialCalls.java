@@ -106,6 +106,10 @@ final class SpecialCalls {
               .checked(
                   binder.functions().call(new Call(CallBinder.nameOf(call), arguments(call), call)),
                   0);
+      case "PG_TYPEOF" ->
+          call.operandCount() == 1 && binder.coercion().dialect().isPostgres()
+              ? new DeclaredTypeNames(binder, scope).bind(call.operand(0), call)
+              : null;
       case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
       case "HYBRID_RANK" ->
           throw StatementErrors.at(

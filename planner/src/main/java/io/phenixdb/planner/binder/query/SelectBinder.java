@@ -140,7 +140,8 @@ final class SelectBinder {
     rows = algebra.filter(algebra.extend(rows, windows), qualify);
     if (distinctOn.isEmpty()) {
       rows = withElements(rows, arrays);
-    } else if (readsAny(distinctOn, order, arrays)) {
+    } else if (readsAny(distinctOn, order, arrays)
+        || (order.isEmpty() && binder.coercion().dialect().isPostgres())) {
       rows = firstOfEach(withElements(rows, arrays), distinctOn, order);
     } else {
       rows = withElements(firstOfEach(rows, distinctOn, order), arrays);
@@ -190,7 +191,10 @@ final class SelectBinder {
     return rows;
   }
 
-  /** Set-returning functions run after DISTINCT ON unless its keys or the order need one. */
+  /**
+   * Set-returning functions run after DISTINCT ON unless its keys or the order need one. PostgreSQL
+   * postpones them only for an ORDER BY.
+   */
   private boolean readsAny(
       List<RexNode> keys, List<OrderKey> order, Map<RexNode, RexInputRef> arrays) {
     List<RexNode> read = Stream.concat(keys.stream(), order.stream().map(OrderKey::value)).toList();

@@ -123,7 +123,7 @@ record SelectList(List<Item> items) {
       }
       case SqlCall dot
           when dot.getKind() == SqlKind.DOT && dot.<SqlIdentifier>operand(1).isStar() -> {
-        RexNode row = binder.value(dot.operand(0), scope);
+        RexNode row = binder.columns().dotted(dot.operand(0), scope);
         yield Rows.names(row).stream()
             .map(name -> new Column(name, binder.rows().field(row, name, dot)))
             .toList();

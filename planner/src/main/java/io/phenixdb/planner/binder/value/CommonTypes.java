@@ -14,6 +14,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * statement.
  */
 public final class CommonTypes {
+  private static final Set<String> COMPARING = Set.of("GREATEST", "LEAST");
+
   private final Coercion coercion;
   private final Expressions make;
 
@@ -50,7 +53,8 @@ public final class CommonTypes {
     if (known == null && values.stream().allMatch(RexLiteral::isNullLiteral)) {
       return values;
     }
-    List<RexNode> typed = read(values, known == null ? make.type(DataType.VARCHAR, false) : known);
+    List<RexNode> typed =
+        read(values, known == null ? make.type(DataType.VARCHAR, false) : known, construct);
     RelDataType common = known;
     for (RexNode value : typed) {
       common =
@@ -73,12 +77,16 @@ public final class CommonTypes {
                     || (typeOf(value).isNumeric() && typeOf(value).kind() != TypeKind.DOUBLE));
   }
 
-  /** Types the untyped values. If a string is no scalar of the type, all strings stay text. */
-  private List<RexNode> read(List<RexNode> values, RelDataType known) {
+  /**
+   * Types the untyped values. If a string is no scalar of the type, all strings stay text. In
+   * PostgreSQL's dialect that is an error where the values would then be compared as text.
+   */
+  private List<RexNode> read(List<RexNode> values, RelDataType known, String construct) {
     try {
       return values.stream().map(value -> coercion.like(value, known)).toList();
     } catch (DatabaseException invalid) {
       if (!invalid.state().code().startsWith("22")
+          || (coercion.dialect().isPostgres() && COMPARING.contains(construct))
           || !isTextLeniently(TypeMapping.dataType(known))) {
         throw invalid;
       }

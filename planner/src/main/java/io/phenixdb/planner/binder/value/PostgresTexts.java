@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.value;
 
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
@@ -80,14 +81,17 @@ final class PostgresTexts {
     if (isInterval(type)) {
       return coercion.convert(value, DataType.VARCHAR);
     }
-    return !asText && coercion.dialect().isPostgres() ? withExactNumbers(coercion, value) : value;
+    return !asText && coercion.dialect().isPostgres() ? forJson(coercion, value) : value;
   }
 
   /**
    * Turns floating-point numbers into the NUMERIC of their text, which JSON has as 1 and not as
-   * 1.0.
+   * 1.0, and object identifiers into names.
    */
-  private static RexNode withExactNumbers(Coercion coercion, RexNode value) {
+  private static RexNode forJson(Coercion coercion, RexNode value) {
+    if (value.getType() instanceof ReferenceSqlType && ObjectNames.isShownAsText(value.getType())) {
+      return coercion.convert(value, DataType.VARCHAR);
+    }
     Expressions make = coercion.make();
     DataType type = Expressions.typeOf(value);
     if (Objects.requireNonNullElse(type.component(), type).layout() == Layout.DOUBLE) {
@@ -96,18 +100,17 @@ final class PostgresTexts {
           type.component() == null ? DataType.NUMERIC : DataType.array(DataType.NUMERIC));
     }
     if (type.row() == null
-        || type.parts().noneMatch(part -> part.layout() == Layout.DOUBLE)
         || !RexUtil.isDeterministic(value)
         || RexUtil.SubQueryFinder.find(value) != null) {
       return value;
     }
     Rows rows = new Rows(coercion);
-    RexNode row =
-        rows.row(
-            Rows.names(value),
-            Objects.requireNonNull(rows.fields(value)).stream()
-                .map(field -> withExactNumbers(coercion, field))
-                .toList());
+    List<RexNode> fields = Objects.requireNonNull(rows.fields(value));
+    List<RexNode> converted = fields.stream().map(field -> forJson(coercion, field)).toList();
+    if (converted.equals(fields)) {
+      return value;
+    }
+    RexNode row = rows.row(Rows.names(value), converted);
     return value.getType().isNullable()
         ? make.when(make.test(SqlStdOperatorTable.IS_NOT_NULL, value), row)
         : row;
