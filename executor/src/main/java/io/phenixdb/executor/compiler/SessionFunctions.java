@@ -29,9 +29,7 @@ final class SessionFunctions {
     return switch (function) {
       case CURRENT_USER -> args -> (row, out) -> out.appendString(args.context().user());
       case SESSION_USER -> args -> (row, out) -> out.appendString(args.context().sessionUser());
-      case CURRENT_SCHEMA ->
-          args ->
-              (row, out) -> out.appendString(args.context().schemaName(args.context().schema()));
+      case CURRENT_SCHEMA -> args -> (row, out) -> currentSchema(args.context(), out);
       case CURRENT_CATALOG -> args -> (row, out) -> out.appendString(args.context().catalogName());
       case VERSION -> args -> (row, out) -> out.appendString(args.context().version());
       case CURRENT_SETTING ->
@@ -150,6 +148,14 @@ final class SessionFunctions {
       long time = last[0] >>> 12 << 16 | 0x7000 | last[0] & 0xFFF;
       append(out, new UUID(time, UUID.randomUUID().getLeastSignificantBits()));
     };
+  }
+
+  private static void currentSchema(EvaluationContext context, ColumnBuilder out) {
+    if (context.sessions().searchPath().isEmpty() && context.postgresOutput() != null) {
+      out.appendNull();
+    } else {
+      out.appendString(context.schemaName(context.schema()));
+    }
   }
 
   /** A trigger may announce a change that the token allows. */

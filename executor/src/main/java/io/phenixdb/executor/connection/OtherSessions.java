@@ -138,6 +138,11 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public List<OpenCursor> cursors() {
+    return transactions.cursors().describe();
+  }
+
+  @Override
   public SessionLocks locks() {
     return resources.locks();
   }

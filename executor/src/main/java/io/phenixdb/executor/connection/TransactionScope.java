@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.ExportedSnapshots;
+import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.executor.session.transaction.TransactionEffects;
 import io.phenixdb.executor.session.transaction.TransactionMachine;
 import io.phenixdb.executor.session.transaction.TransactionState;
@@ -83,6 +84,10 @@ final class TransactionScope {
 
   TransactionStarter starter() {
     return starter;
+  }
+
+  Cursors cursors() {
+    return machine.cursors();
   }
 
   OpenResults results() {
@@ -353,7 +358,7 @@ final class TransactionScope {
     }
     if (transaction != null && onlyRead && !ofSession && steps > 0 && !readOnly()) {
       restricted = true;
-      onEnd(() -> restricted = false);
+      effects.add(new Restriction());
     }
     if (transaction != null && readOnly() != onlyRead && !keepsOwn(ofSession)) {
       requireUnused("read only");
@@ -362,6 +367,26 @@ final class TransactionScope {
     }
     if (ofSession) {
       readOnly = onlyRead;
+    }
+  }
+
+  /** READ ONLY for the rest of a transaction or, by PostgreSQL's rules, of a savepoint. */
+  private final class Restriction implements TransactionEffects.Effect {
+    private boolean lifted;
+
+    @Override
+    public void savepointReleased() {
+      if (postgresRules) {
+        end();
+      }
+    }
+
+    @Override
+    public void end() {
+      if (!lifted) {
+        lifted = true;
+        restricted = false;
+      }
     }
   }
 

@@ -45,6 +45,14 @@ public interface SessionControl {
   /** The schemas of the setting search_path that exist, in order. */
   List<String> searchPath();
 
+  /** A cursor or a portal, with the statement that has opened it. */
+  record OpenCursor(String name, String statement, boolean held, boolean scrollable) {}
+
+  /** The cursors of the session that have a name. */
+  default List<OpenCursor> cursors() {
+    return List.of();
+  }
+
   /** The advisory locks of the session. */
   SessionLocks locks();
 

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.setting;
 
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Settings of PostgreSQL that clients set or read, and that have no effect here. */
@@ -34,15 +35,12 @@ final class IgnoredSettings {
   }
 
   private static SettingDefinition of(String name, String value) {
-    // The parser hands ON over as a boolean.
     boolean flag = value.equals("on") || value.equals("off");
     return new SettingDefinition(
         name,
         value,
         "Accepted; has no effect.",
         given ->
-            flag && given.equalsIgnoreCase("true")
-                ? "on"
-                : flag && given.equalsIgnoreCase("false") ? "off" : given);
+            flag ? Objects.requireNonNullElse(SettingDefinition.onOrOff(given), given) : given);
   }
 }

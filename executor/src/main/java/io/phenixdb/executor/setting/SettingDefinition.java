@@ -411,12 +411,21 @@ public record SettingDefinition(
   }
 
   static UnaryOperator<String> bool(String name) {
-    return given ->
-        switch (given.toLowerCase(Locale.ROOT)) {
-          case "on", "true", "yes", "1" -> "on";
-          case "off", "false", "no", "0" -> "off";
-          default -> throw invalid(name, given, "on, off");
-        };
+    return given -> {
+      if (onOrOff(given) instanceof String value) {
+        return value;
+      }
+      throw invalid(name, given, "on, off");
+    };
+  }
+
+  /** A Boolean as SHOW prints it; null for any other value. */
+  static @Nullable String onOrOff(String given) {
+    return switch (given.toLowerCase(Locale.ROOT)) {
+      case "on", "true", "yes", "1" -> "on";
+      case "off", "false", "no", "0" -> "off";
+      default -> null;
+    };
   }
 
   private static String zone(String given) {

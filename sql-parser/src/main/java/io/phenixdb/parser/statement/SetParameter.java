@@ -40,6 +40,15 @@ public final class SetParameter extends Statement {
     return value;
   }
 
+  /** Returns whether the value is the word ON, which is parsed as TRUE and is only shorter. */
+  public boolean isOn() {
+    return value instanceof SqlLiteral literal
+        && Boolean.TRUE.equals(literal.getValue())
+        && literal.getParserPosition().getEndColumnNum()
+                - literal.getParserPosition().getColumnNum()
+            == "ON".length() - 1;
+  }
+
   /** Returns whether it holds until the end of the transaction only. */
   public boolean local() {
     return local;

@@ -43,6 +43,11 @@ public final class Cursor implements AutoCloseable {
     PreparedStatement statement();
 
     List<? extends @Nullable Object> values();
+
+    /** The text of the statement that has opened the cursor. */
+    default String declaration() {
+      return statement().sql();
+    }
   }
 
   /** A cursor that moves only forward. */
@@ -89,6 +94,10 @@ public final class Cursor implements AutoCloseable {
   /** Whether the position is after the last row. */
   public boolean isAfterLast() {
     return position > read;
+  }
+
+  boolean isScrollable() {
+    return passed != null && passed.isComplete();
   }
 
   boolean isExecuting() {

@@ -32,7 +32,8 @@ public final class CursorStatement implements PreparedStatement {
   /** The query of a DECLARE. */
   private final @Nullable PreparedStatement query;
 
-  private record Query(PreparedStatement statement, List<? extends @Nullable Object> values)
+  private record Query(
+      PreparedStatement statement, List<? extends @Nullable Object> values, String declaration)
       implements Cursor.Source {}
 
   CursorStatement(
@@ -157,7 +158,7 @@ public final class CursorStatement implements PreparedStatement {
     Boolean scroll = declare.scroll();
     Cursor cursor =
         new Cursor(
-            new Query(Objects.requireNonNull(query), values),
+            new Query(Objects.requireNonNull(query), values, sql),
             Boolean.FALSE.equals(scroll) ? null : new PassedRows(scroll != null, cursors));
     cursors.add(declare.name(), cursor, declare.hold());
     try {

@@ -1,9 +1,11 @@
 package io.phenixdb.executor.session.transaction;
 
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,9 +30,23 @@ public final class Cursors {
 
   private long generatedNames;
 
-  private record Entry(Cursor cursor, long number, boolean held) {}
+  private record Entry(Cursor cursor, long number, boolean held) {
+    SessionControl.OpenCursor describe(String name) {
+      return new SessionControl.OpenCursor(
+          name, cursor.source().declaration(), held, cursor.isScrollable());
+    }
+  }
 
   Cursors() {}
+
+  /** The cursors that have a name, in the order of their creation. */
+  public List<SessionControl.OpenCursor> describe() {
+    return entries.entrySet().stream()
+        .filter(each -> !each.getKey().isEmpty())
+        .sorted(Comparator.comparingLong(each -> each.getValue().number()))
+        .map(each -> each.getValue().describe(each.getKey()))
+        .toList();
+  }
 
   /**
    * Adds a cursor. The one with the empty name replaces its predecessor.

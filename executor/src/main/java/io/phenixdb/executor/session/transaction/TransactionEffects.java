@@ -27,6 +27,9 @@ public final class TransactionEffects {
     /** The transaction, or the part of it that the effect belongs to, has ended in any way. */
     default void end() {}
 
+    /** A savepoint that was set before it has been released. */
+    default void savepointReleased() {}
+
     /** Whether ROLLBACK TO SAVEPOINT leaves it in place. */
     default boolean survivesSavepoint() {
       return false;
@@ -58,6 +61,13 @@ public final class TransactionEffects {
       if (!effects.get(i).survivesSavepoint()) {
         effects.remove(i).end();
       }
+    }
+  }
+
+  /** Tells the effects after the position of a savepoint that it has been released. */
+  void releaseSavepoint(int position) {
+    for (int i = position; i < effects.size(); i++) {
+      effects.get(i).savepointReleased();
     }
   }
 

@@ -158,7 +158,7 @@ public final class TransactionMachine {
 
   /** Releases a savepoint and all later ones. */
   public void release(String name) {
-    releaseAfter(name);
+    effects.releaseSavepoint(releaseAfter(name).effects());
     savepoints.pop();
   }
 

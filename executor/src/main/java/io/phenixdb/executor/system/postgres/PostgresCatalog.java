@@ -207,6 +207,7 @@ public final class PostgresCatalog {
     return switch (table) {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
+      case "pg_cursors" -> rows::cursors;
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;
       case "pg_stat_statements" -> new StatementRows(objects, statements, context)::statements;
       case "pg_stat_progress_create_index" ->

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.column.type.Interval;
@@ -60,6 +61,16 @@ final class ServerRows {
         "C",
         "datctype",
         "C.UTF-8");
+  }
+
+  void cursors(CatalogRows rows) {
+    for (SessionControl.OpenCursor cursor : context.sessions().cursors()) {
+      rows.add(
+          "name", cursor.name(),
+          "statement", cursor.statement(),
+          "is_holdable", cursor.held(),
+          "is_scrollable", cursor.scrollable());
+    }
   }
 
   void settings(CatalogRows rows) {

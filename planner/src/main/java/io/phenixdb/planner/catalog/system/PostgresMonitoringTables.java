@@ -80,6 +80,8 @@ final class PostgresMonitoringTables {
         null_frac float4, avg_width int4, n_distinct float4, most_common_vals _text,
         most_common_freqs _float4, histogram_bounds _text, correlation float4,
         most_common_elems _text, most_common_elem_freqs _float4, elem_count_histogram _float4
+      pg_cursors 12077 v open: name text, statement text, is_holdable bool, is_binary bool,
+        is_scrollable bool, creation_time timestamptz
       pg_subscription_rel 6102 r open: srsubid oid, srrelid oid, srsubstate char, srsublsn pg_lsn
       """;
 

@@ -191,6 +191,9 @@ public record SessionPlanner(DdlScope scope) {
       String role = value == null ? "none" : Options.text(value, value);
       return new Command.SetRole(role.equals("none") ? null : role);
     }
+    if (statement.isOn() && scope.context().dialect().isPostgres()) {
+      return new Command.SetOption(name, "on");
+    }
     return new Command.SetOption(name, value == null ? null : Options.text(value, value));
   }
 
