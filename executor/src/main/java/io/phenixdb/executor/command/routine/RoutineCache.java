@@ -50,9 +50,11 @@ public final class RoutineCache {
    * What a plan or a type depends on besides the variables.
    *
    * @param owner the id of the routine, or of the trigger, whose variables the text sees
+   * @param body of the routine, which declares the variables and may have been replaced
    */
   private record Key(
       long owner,
+      String body,
       Sql sql,
       Dialect dialect,
       String user,
@@ -61,9 +63,10 @@ public final class RoutineCache {
       boolean rowSecurity,
       boolean styledDates,
       boolean externalAccess) {
-    static Key of(long owner, Sql sql, PlanningContext context) {
+    static Key of(@Nullable Frame frame, Sql sql, PlanningContext context) {
       return new Key(
-          owner,
+          frame == null ? 0 : frame.owner(),
+          frame == null ? "" : frame.definition().body(),
           sql,
           context.dialect(),
           context.user(),
@@ -181,7 +184,7 @@ public final class RoutineCache {
       String text,
       PlanningContext context,
       BiFunction<String, PlanningContext, T> planning) {
-    Key key = Key.of(0, new Sql(text, 0), context);
+    Key key = Key.of(null, new Sql(text, 0), context);
     Computed<T> known = cache.get(key);
     if (known == null || !known.reads().holdIn(context.catalog())) {
       known = context.recording(recorded -> planning.apply(text, recorded));
@@ -191,8 +194,8 @@ public final class RoutineCache {
   }
 
   /** The plan that was made last for a statement, if it is recent; else null. */
-  @Nullable Prepared find(long owner, Sql sql, PlanningContext context) {
-    Computed<Prepared> found = plans.get(Key.of(owner, sql, context));
+  @Nullable Prepared find(Frame frame, Sql sql, PlanningContext context) {
+    Computed<Prepared> found = plans.get(Key.of(frame, sql, context));
     return found != null
             && System.nanoTime() - found.value().plannedNanos() < VALID_NANOS
             && found.reads().holdIn(context.catalog())
@@ -204,7 +207,7 @@ public final class RoutineCache {
    * Plans a statement. A command is not kept: a definition carries the ids of objects that are made
    * once.
    */
-  Prepared prepare(long owner, Sql sql, PlanningContext context, Scope scope) {
+  Prepared prepare(Frame frame, Sql sql, PlanningContext context, Scope scope) {
     Computed<EmbeddedPlan> computed =
         context.recording(recorded -> planner.plan(sql.text(), recorded, scope));
     EmbeddedPlan plan = computed.value();
@@ -235,7 +238,7 @@ public final class RoutineCache {
           default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
         };
     if (prepared.query() != null || prepared.modification() != null) {
-      plans.put(Key.of(owner, sql, context), new Computed<>(prepared, computed.reads()));
+      plans.put(Key.of(frame, sql, context), new Computed<>(prepared, computed.reads()));
     }
     return prepared;
   }

@@ -95,7 +95,11 @@ public final class RoutineRunner implements Routines {
     if (!skipped && FunctionDefinition.VOID.equals(definition.result())) {
       DeclaredType.Row nothing =
           new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
-      rows = List.of(new Row(nothing, new Object[] {new byte[0]}));
+      // PostgreSQL's functions in SQL return NULL, and the others an empty value.
+      boolean isNull =
+          definition.language() == FunctionDefinition.Language.SQL
+              && context.postgresOutput() != null;
+      rows = List.of(new Row(nothing, new @Nullable Object[] {isNull ? null : new byte[0]}));
     }
     return switch (function.shape()) {
       case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);

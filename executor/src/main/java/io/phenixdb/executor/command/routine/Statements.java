@@ -142,7 +142,7 @@ final class Statements {
   Value value(Sql expression, Scope scope) {
     ScalarExpression simple = expressions.get(expression);
     if (simple == null || simple.scope() != scope) {
-      RoutineCache.Prepared known = cache.find(frame.owner(), expression, frame.planning(host));
+      RoutineCache.Prepared known = cache.find(frame, expression, frame.planning(host));
       simple = known == null ? null : ScalarExpression.of(known, scope, this::context);
       if (simple == null) {
         return queriedValue(expression, scope);
@@ -272,7 +272,7 @@ final class Statements {
 
   private Done runOrRerun(Sql sql, Scope scope, Receiver receiver) {
     PlanningContext planning = frame.planning(host);
-    RoutineCache.Prepared known = cache.find(frame.owner(), sql, planning);
+    RoutineCache.Prepared known = cache.find(frame, sql, planning);
     if (!ownSnapshots
         || !host.transaction().isolation().hasStatementSnapshots()
         || (known != null && !known.readsTables() && !known.callsRoutine())) {
@@ -281,7 +281,7 @@ final class Statements {
     for (int run = 1; ; run++) {
       takeSnapshot();
       planning = frame.planning(host);
-      Bound bound = bind(cache.find(frame.owner(), sql, planning), sql, scope, planning);
+      Bound bound = bind(cache.find(frame, sql, planning), sql, scope, planning);
       Runnable undo = host.beforeAttempt();
       boolean[] delivered = {false};
       try {
@@ -311,7 +311,7 @@ final class Statements {
     RoutineCache.Prepared prepared = known;
     @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
     if (prepared == null || parameters == null) {
-      prepared = cache.prepare(frame.owner(), sql, planning, scope);
+      prepared = cache.prepare(frame, sql, planning, scope);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
     return new Bound(sql, prepared, parameters);
