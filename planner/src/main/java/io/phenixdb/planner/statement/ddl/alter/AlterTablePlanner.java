@@ -46,6 +46,7 @@ import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.TieringPlanner;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -63,9 +64,12 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.RowSecurity;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -201,12 +205,65 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
   private Command oneByOne(AlterTable statement) {
+    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement)) {
+      return withTypesTogether(statement);
+    }
     return scope.inStages(
         statement.title(),
         statement.actions().stream()
             .sorted(Comparator.comparing(action -> !(action instanceof DropConstraint)))
             .map(action -> stage(statement.table(), action))
             .toList());
+  }
+
+  /** Whether a USING reads another column whose type an earlier action changes. */
+  private static boolean readsRetypedColumn(AlterTable statement) {
+    Set<String> retyped = new HashSet<>();
+    for (SqlNode action : statement.actions()) {
+      if (action instanceof SetColumnType set) {
+        String own = CatalogNames.last(set.column());
+        if (set.using() instanceof SqlNode using
+            && Calls.names(using).stream()
+                .map(CatalogNames::last)
+                .anyMatch(name -> !name.equals(own) && retyped.contains(name))) {
+          return true;
+        }
+        retyped.add(own);
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Changes all types in one stage, so that each USING reads the original row. As in PostgreSQL,
+   * constraints and defaults are dropped before that.
+   */
+  private Command withTypesTogether(AlterTable statement) {
+    SqlIdentifier name = statement.table();
+    if (!(scope.names().findTable(name) instanceof TableDefinition table)
+        || table.lineage() != null
+        || !new Inheritance(scope.catalog()).children(table).isEmpty()) {
+      throw StatementErrors.unsupported(
+          statement,
+          "with inheritance, USING cannot read another column whose type the statement changes",
+          "write a statement for each column");
+    }
+    List<Function<DdlScope, Command>> stages = new ArrayList<>();
+    List<Function<DdlScope, Command>> later = new ArrayList<>();
+    List<SqlNode> types = new ArrayList<>();
+    for (SqlNode action : statement.actions()) {
+      switch (action) {
+        case SetColumnType _ -> types.add(action);
+        case DropConstraint _ -> stages.add(stage(name, action));
+        case SetColumnDefault set when set.value() == null -> stages.add(stage(name, action));
+        default -> later.add(stage(name, action));
+      }
+    }
+    AlterTable together =
+        new AlterTable(statement.getParserPosition(), name, false, Trees.list(types));
+    stages.add(now -> new AlterTablePlanner(now).alone(now.names().filledByUsers(name), together));
+    stages.addAll(later);
+    return scope.inStages(statement.title(), stages);
   }
 
   /** One action on a table as a stage of a definition. */

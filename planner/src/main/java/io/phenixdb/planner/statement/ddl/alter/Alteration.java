@@ -197,6 +197,7 @@ public final class Alteration {
     draft.newIndexes.forEach(index -> last.add(new CatalogChange.CreateIndex(index)));
     List<CatalogChange> changes = new ArrayList<>(before);
     if (!converted.isEmpty()) {
+      assignments.replaceAll((_, value) -> converted.overOldValues(value));
       changes.addAll(converted.before(draft));
       List<CatalogChange> behind = new ArrayList<>(converted.after(draft));
       behind.addAll(after);

@@ -179,25 +179,15 @@ record ColumnTypePlanner(DdlScope scope) {
             "drop the foreign key first");
       }
     }
-    SqlNode value = Trees.name(alteration.converted.add(ordinal, column));
+    alteration.converted.add(ordinal, column);
+    SqlNode value = Trees.name(column.name());
     SqlNode using = set.using();
     if (using != null) {
-      SqlNode bare = Calls.unqualified(using, draft.name.name());
-      value = renamed(bare, column.name());
+      value = Calls.unqualified(using, draft.name.name());
     }
     alteration.fill(set, column.name(), value, null);
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
-  }
-
-  /** An expression that reads the old values of a column. */
-  private static SqlNode renamed(SqlNode expression, String column) {
-    return Calls.withNames(
-        expression,
-        name ->
-            name.names.equals(List.of(column))
-                ? name.setName(0, ConvertedColumns.old(column))
-                : name);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.sql.SqlNode;
 
 /**
  * Columns whose values are recomputed for another type. Steps: (1) a new column takes the place and
@@ -43,10 +45,18 @@ final class ConvertedColumns {
     return columns.isEmpty() && derived.isEmpty();
   }
 
-  /** Notes a column; returns the name by which its old values are read. */
-  String add(int ordinal, ColumnDefinition old) {
+  void add(int ordinal, ColumnDefinition old) {
     columns.put(ordinal, old);
-    return old(old.name());
+  }
+
+  /** An expression that reads the old values of these columns. */
+  SqlNode overOldValues(SqlNode expression) {
+    return Calls.withNames(
+        expression,
+        name ->
+            columns.values().stream().anyMatch(column -> name.names.equals(List.of(column.name())))
+                ? name.setName(0, old(name.getSimple()))
+                : name);
   }
 
   /** Replaces a hidden column by one that is computed again. */
@@ -60,7 +70,7 @@ final class ConvertedColumns {
   }
 
   /** What the column with the old values is called meanwhile. */
-  static String old(String column) {
+  private static String old(String column) {
     return OLD + column;
   }
 
