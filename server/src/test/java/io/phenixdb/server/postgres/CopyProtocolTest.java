@@ -83,6 +83,56 @@ class CopyProtocolTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"text", "csv", "csv, HEADER", "binary"})
+  void identitiesComeBack(String format) throws Exception {
+    server.run(
+        "CREATE TABLE saved (name TEXT, id INT GENERATED ALWAYS AS IDENTITY (START WITH 7))",
+        "CREATE TABLE loaded (name TEXT, id INT GENERATED ALWAYS AS IDENTITY)",
+        "INSERT INTO saved (name) VALUES ('a')");
+    try (Connection connection = server.connect()) {
+      ByteArrayOutputStream saved = new ByteArrayOutputStream();
+      copy(connection).copyOut("COPY saved TO STDOUT (FORMAT " + format + ")", saved);
+      copy(connection)
+          .copyIn(
+              "COPY loaded FROM STDIN (FORMAT " + format + ")",
+              new ByteArrayInputStream(saved.toByteArray()));
+      // A text may also leave them out.
+      copy(connection).copyIn("COPY loaded FROM STDIN", new StringReader("b\n"));
+      StringWriter text = new StringWriter();
+      copy(connection).copyOut("COPY (SELECT * FROM loaded ORDER BY name) TO STDOUT", text);
+      assertEquals("a\t7\nb\t8\n", text.toString());
+    }
+  }
+
+  @Test
+  void theTriggerOfAViewTakesTheRows() throws Exception {
+    server.run(
+        "CREATE VIEW shouted AS SELECT upper(name) AS name, id FROM t",
+        "CREATE FUNCTION store() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN IF NEW.id = 0 THEN RETURN NULL; END IF;"
+            + " INSERT INTO t (id, name) VALUES (NEW.id, lower(NEW.name)); RETURN NEW; END$$",
+        "CREATE TRIGGER store INSTEAD OF INSERT ON shouted FOR EACH ROW EXECUTE FUNCTION store()");
+    try (Connection connection = server.connect()) {
+      assertEquals(
+          2,
+          copy(connection)
+              .copyIn("COPY shouted FROM STDIN", new StringReader("A\t1\nX\t0\nB\t2\n")));
+      assertEquals(
+          1,
+          copy(connection)
+              .copyIn("COPY shouted (id) FROM STDIN WHERE id > 3", new StringReader("3\n4\n")));
+      assertEquals(
+          "23505",
+          assertThrows(
+                  SQLException.class,
+                  () ->
+                      copy(connection)
+                          .copyIn("COPY shouted FROM STDIN", new StringReader("C\t5\nD\t1\n")))
+              .getSQLState());
+    }
+    assertEquals("1\ta\t\\N\n2\tb\t\\N\n4\t\\N\t\\N\n", rows());
+  }
+
   @Test
   void manyRowsPassInPieces() throws Exception {
     StringBuilder text = new StringBuilder();

@@ -11,6 +11,7 @@ import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
@@ -34,7 +35,7 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
     FileOptions options = copy.options();
     boolean matches = "match".equalsIgnoreCase(options.text(FileOption.HEADER));
     boolean header = matches || options.flag(FileOption.HEADER, false);
-    FieldPlaces usual = new FieldPlaces(copy, copy.columns());
+    FieldPlaces usual = new FieldPlaces(copy, usualColumns(records, copy));
     boolean none = !header && (tabbed || options.has(FileOption.HEADER));
     if (none || !records.next()) {
       return usual;
@@ -60,6 +61,25 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
               + "; name them in the file's order, as in COPY t (a, b) FROM ...");
     }
     return same || copy.listed() ? usual : byName(names, copy, usual, name);
+  }
+
+  /** The first record tells whether the text leaves out the GENERATED ALWAYS identities. */
+  private static List<Integer> usualColumns(RecordReader records, Command.CopyFrom copy) {
+    List<Integer> fewer = withoutIdentities(copy);
+    if (fewer.size() == copy.columns().size() || !records.next()) {
+      return copy.columns();
+    }
+    boolean leavesOut = records.record().size() == fewer.size();
+    records.again();
+    return leavesOut ? fewer : copy.columns();
+  }
+
+  /** The columns of a statement without the GENERATED ALWAYS identities that it does not list. */
+  static List<Integer> withoutIdentities(Command.CopyFrom copy) {
+    return copy.columns().stream()
+        .filter(
+            i -> copy.listed() || copy.table().columns().get(i).identity() != IdentityKind.ALWAYS)
+        .toList();
   }
 
   /** A header that names columns of the table alone tells where the fields go. */

@@ -135,10 +135,11 @@ public final class FileImport {
       CommandContext context,
       Function<List<Integer>, BatchInserter> inserters) {
     copy.options().requireOnly(format.options(), "a " + format.name() + " file");
-    BatchInserter inserter = inserters.apply(copy.columns());
+    List<Integer> columns = FieldPlaces.withoutIdentities(copy);
+    BatchInserter inserter = inserters.apply(columns);
     List<FileColumn> wanted = new ArrayList<>();
-    for (int i = 0; i < copy.columns().size(); i++) {
-      String name = copy.table().columns().get(copy.columns().get(i)).name();
+    for (int i = 0; i < columns.size(); i++) {
+      String name = copy.table().columns().get(columns.get(i)).name();
       wanted.add(new FileColumn(name, inserter.types().get(i)));
     }
     ReadableFile file =

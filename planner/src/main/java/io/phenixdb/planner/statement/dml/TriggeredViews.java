@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.dml;
 
+import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.query.StatementScope;
@@ -16,14 +17,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Views that INSTEAD OF triggers change. Such a view is planned as a table without constraints that
  * has the view's id, name and columns. Stateless.
  */
-final class TriggeredViews {
+public final class TriggeredViews {
   private static final String ALIAS = "$view";
 
   private TriggeredViews() {}
@@ -36,6 +39,17 @@ final class TriggeredViews {
             trigger.eachRow()
                 && trigger.events().stream()
                     .anyMatch(event -> event.name().equals(privilege.name())));
+  }
+
+  /** The view of a name as a table, if a trigger runs instead of its INSERT; else null. */
+  public static @Nullable TableDefinition forInsert(SqlIdentifier name, StatementScope scope) {
+    CatalogNames names = new CatalogNames(scope.context());
+    Catalog catalog = scope.context().catalog();
+    return names.findTable(name) == null
+            && names.find(name, catalog::view) instanceof ViewDefinition view
+            && isTriggered(view, Privilege.INSERT, catalog)
+        ? target(view, ALIAS, Privilege.INSERT, scope).definition()
+        : null;
   }
 
   /** The view as the target of a statement; 42501 without the privilege on it. */

@@ -21,6 +21,7 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.dml.ModificationPlanner;
+import io.phenixdb.planner.statement.dml.TriggeredViews;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
@@ -123,18 +124,29 @@ public record CopyPlanner(DdlScope scope) {
     }
     SqlNode file = statement.file();
     SqlIdentifier name = (SqlIdentifier) statement.source();
-    PartitionedRelation partition = PartitionedRelation.partition(name, scope);
-    TableDefinition table =
-        partition != null ? partition.table() : scope.names().filledByUsers(name);
+    PartitionedRelation relation = target(name);
+    TableDefinition table = relation.table();
     return new Command.CopyFrom(
         table,
-        columns(partition == null ? new PartitionedRelation(table, null) : partition, statement),
+        columns(relation, statement),
         statement.columns() != null,
         file == null ? null : file(file),
         statement.data(),
         format,
         options,
         ordinals -> StatementTree.of(insert(table, ordinals, statement.condition())));
+  }
+
+  /** A table, a partition, or a view whose INSTEAD OF trigger takes the rows. */
+  private PartitionedRelation target(SqlIdentifier name) {
+    if (PartitionedRelation.partition(name, scope) instanceof PartitionedRelation partition) {
+      return partition;
+    }
+    TableDefinition view =
+        scope.queries() instanceof StatementScope queries
+            ? TriggeredViews.forInsert(name, queries)
+            : null;
+    return new PartitionedRelation(view != null ? view : scope.names().filledByUsers(name), null);
   }
 
   private static SqlNode insert(
@@ -169,17 +181,19 @@ public record CopyPlanner(DdlScope scope) {
   }
 
   /**
-   * The columns of a file: those listed, or all but generated columns and GENERATED ALWAYS
-   * identities, which take no values from outside.
+   * The columns of a file: those listed, or all but generated columns. The standard dialect also
+   * leaves out GENERATED ALWAYS identities.
    */
-  private static List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
+  private List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
     TableDefinition table = relation.table();
     SqlNodeList listed = statement.columns();
     if (listed != null) {
       return CatalogNames.columns(table, listed);
     }
+    boolean identities = scope.context().dialect().isPostgres();
     return relation.columns().stream()
-        .filter(column -> column.identity() != IdentityKind.ALWAYS && !column.isGenerated())
+        .filter(column ->
+            !column.isGenerated() && (identities || column.identity() != IdentityKind.ALWAYS))
         .map(column -> table.ordinalOf(column.id()))
         .toList();
   }
