@@ -104,7 +104,8 @@ final class ModificationCompiler {
     int oldRow =
         switch (plan) {
           case ModifyPlan.Update _, ModifyPlan.Delete _ -> plan.input().columns().size() - 1;
-          case ModifyPlan.Insert _, ModifyPlan.Merge _ -> plan.table().columns().size();
+          case ModifyPlan.Merge _ -> plan.input().columns().size() - 2;
+          case ModifyPlan.Insert _ -> plan.table().columns().size();
           case ModifyPlan.Lock _ -> Integer.MAX_VALUE;
         };
     return plan.returning().stream()

@@ -81,8 +81,8 @@ public interface Triggers extends AutoCloseable {
   default void begin(Change change) {}
 
   /** Fires the BEFORE triggers for rows that are about to be inserted. */
-  default Batch beforeInsert(TableDefinition table, Batch rows) {
-    return rows;
+  default Passed beforeInsert(TableDefinition table, Batch rows) {
+    return new Passed(null, rows);
   }
 
   /**

@@ -164,10 +164,10 @@ final class TriggerQueue implements Triggers {
   }
 
   @Override
-  public Batch beforeInsert(TableDefinition table, Batch rows) {
+  public Passed beforeInsert(TableDefinition table, Batch rows) {
     return rows.size() == 0 || !concern(table)
-        ? rows
-        : before(queue(Change.of(table, Event.INSERT)), null, rows).rows();
+        ? new Passed(null, rows)
+        : before(queue(Change.of(table, Event.INSERT)), null, rows);
   }
 
   @Override

@@ -119,7 +119,10 @@ public final class InsertModification extends Modification {
         // The trigger for a row sees the rows before it.
         for (int row = 0; row < rows.size(); row++) {
           Batch passed =
-              writer.triggers().beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1));
+              writer
+                  .triggers()
+                  .beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1))
+                  .rows();
           if (passed.size() > 0) {
             insert(passed);
           }

@@ -21,7 +21,9 @@ public final class MergeModification extends Modification {
 
   private final Triggers.Change updates;
 
-  /** A merge; input: action, row id, values of all columns. */
+  /**
+   * A merge; input: action, row id, values of all columns, and what RETURNING reads of the source.
+   */
   public MergeModification(ModifyPlan.Merge plan, Operator input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
     this.updates =
@@ -75,6 +77,11 @@ public final class MergeModification extends Modification {
       return columns(rows, 2, evaluators.table().columns().size());
     }
 
+    /** The values with what RETURNING reads of the source. */
+    private Batch carried(Batch rows) {
+      return columns(rows, 2, rows.width() - 2);
+    }
+
     private long[] targets(Batch rows) {
       long[] rowIds = rowIds((LongColumn) rows.column(1));
       if (!touched.addAll(rowIds, rowIds.length)) {
@@ -91,7 +98,7 @@ public final class MergeModification extends Modification {
       if (rows.size() > 0) {
         long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
         writer.delete(evaluators.table(), rowIds);
-        output.add(output.deleted(values(withIds(rows, 1, rowIds))));
+        output.add(output.deleted(carried(withIds(rows, 1, rowIds))));
         count += rowIds.length;
       }
     }
@@ -101,7 +108,7 @@ public final class MergeModification extends Modification {
         long[] rowIds = targets(rows);
         Triggers.Passed passed = writer.beforeUpdate(updates, rowIds, values(rows));
         evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
-        Batch returned = output.updated(passed.rows(), passed.of(rowIds));
+        Batch returned = output.updated(returned(carried(rows), passed), passed.of(rowIds));
         writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
         output.add(returned);
         count += passed.rows().size();
@@ -109,12 +116,13 @@ public final class MergeModification extends Modification {
     }
 
     private long insert(Batch rows, boolean returned) {
-      Batch values = writer.triggers().beforeInsert(evaluators.table(), values(rows));
+      Triggers.Passed passed = writer.triggers().beforeInsert(evaluators.table(), values(rows));
+      Batch values = passed.rows();
       if (values.size() > 0) {
         evaluators.check(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
         if (returned) {
-          output.add(output.inserted(values));
+          output.add(output.inserted(returned(carried(rows), passed)));
         }
       }
       return values.size();

@@ -20,6 +20,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -223,9 +224,23 @@ public abstract sealed class Modification implements CompiledModification
     return Batch.of(batch.size(), columns);
   }
 
+  /** The rows that the triggers have let through, with what RETURNING reads of other tables. */
+  static Batch returned(Batch rows, Triggers.Passed passed) {
+    return passed.positions() instanceof int[] left
+        ? withValues(rows.select(left, left.length), passed.rows())
+        : rows;
+  }
+
+  /** Rows with other values in their first columns. */
+  private static Batch withValues(Batch rows, Batch values) {
+    ColumnVector[] columns = new ColumnVector[rows.width()];
+    Arrays.setAll(columns, i -> i < values.width() ? values.column(i) : rows.column(i));
+    return Batch.of(rows.size(), columns);
+  }
+
   /** Row ids in an array of their own. */
   static long[] rowIds(LongColumn column) {
-    return java.util.Arrays.copyOf(column.values(), column.size());
+    return Arrays.copyOf(column.values(), column.size());
   }
 
   /** Those of some rows that have the given ids, which are in the order of the rows. */

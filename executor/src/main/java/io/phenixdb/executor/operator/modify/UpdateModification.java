@@ -8,9 +8,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.BiConsumer;
 
@@ -59,7 +57,8 @@ public final class UpdateModification extends Modification {
         Batch returned =
             evaluators.returning().isEmpty()
                 ? values
-                : output.updated(returned(rows, passed), passed.of(rowIds));
+                : output.updated(
+                    returned(columns(rows, 1, rows.width() - 1), passed), passed.of(rowIds));
         writer.update(
             evaluators.table(),
             passed.of(rowIds),
@@ -86,20 +85,5 @@ public final class UpdateModification extends Modification {
         results.accept(rowIds((LongColumn) batch.column(0)), rows);
       }
     }
-  }
-
-  /** The rows that the triggers have let through, with what RETURNING reads of other tables. */
-  private static Batch returned(Batch input, Triggers.Passed passed) {
-    Batch rows = columns(input, 1, input.width() - 1);
-    return passed.positions() instanceof int[] left
-        ? withValues(rows.select(left, left.length), passed.rows())
-        : rows;
-  }
-
-  /** Rows with other values in their first columns. */
-  private static Batch withValues(Batch rows, Batch values) {
-    ColumnVector[] columns = new ColumnVector[rows.width()];
-    Arrays.setAll(columns, i -> i < values.width() ? values.column(i) : rows.column(i));
-    return Batch.of(rows.size(), columns);
   }
 }

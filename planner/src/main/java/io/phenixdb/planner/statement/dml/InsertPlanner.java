@@ -79,7 +79,8 @@ final class InsertPlanner {
   PlannedStatement.Modification plan() {
 
     PhysicalPlan input = target.generated(scope).computed(input(), 0);
-    ReturningClause returning = ReturningClause.of(statement.returning(), target, scope);
+    ReturningClause returning =
+        ReturningClause.of(UpsertMarks.resolved(statement.returning(), target), target, scope);
     ModifyPlan.OnConflict conflict =
         statement.conflict() == null
             ? null

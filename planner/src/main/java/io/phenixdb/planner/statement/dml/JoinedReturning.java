@@ -5,7 +5,9 @@ import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +18,13 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RETURNING of an UPDATE or DELETE that takes something from the other tables of the statement:
- * that is computed with the rows, and carried behind their columns.
+ * RETURNING of an UPDATE, DELETE or MERGE that takes something from the other tables of the
+ * statement: that is computed with the rows, and carried behind their columns.
  */
 final class JoinedReturning {
   private final List<Item> items;
@@ -80,21 +83,54 @@ final class JoinedReturning {
     return any ? new JoinedReturning(items, target, scope) : null;
   }
 
+  /** The clause of a MERGE, or null unless it reads the source. Its {@code *} is the target's. */
+  static @Nullable JoinedReturning ofMerge(
+      @Nullable SqlNodeList returning,
+      SqlNode from,
+      SqlNode source,
+      TargetTable target,
+      StatementScope scope) {
+    if (returning == null || ReturningClause.hasQuery(returning)) {
+      return null;
+    }
+    List<String> foreign =
+        Calls.names(returning).stream()
+            .map(name -> name.names.getFirst())
+            .filter(
+                name -> !name.isEmpty() && !name.equals(target.alias()) && !target.hasColumn(name))
+            .toList();
+    boolean readsSource =
+        !foreign.isEmpty()
+            && Stream.concat(
+                    names(source),
+                    scope.columns(Selects.all(source)).stream().map(ResultColumn::label))
+                .anyMatch(foreign::contains);
+    List<SqlNode> items =
+        returning.stream()
+            .map(item -> isBareStar(item) ? star(target.alias(), item) : item)
+            .toList();
+    return readsSource ? of(Trees.list(items), from, source, target, false, scope) : null;
+  }
+
+  private static boolean isBareStar(SqlNode item) {
+    return item instanceof SqlIdentifier name && name.isStar() && name.names.size() == 1;
+  }
+
+  private static SqlNode star(String table, SqlNode place) {
+    SqlParserPos position = place.getParserPosition();
+    return SqlIdentifier.star(List.of(table, ""), position, List.of(position, position));
+  }
+
   /** A {@code *} as one of each table, anything else as it is. */
   private static Stream<SqlNode> spread(SqlNode item, TargetTable target, SqlNode others) {
-    if (!(item instanceof SqlIdentifier name) || !name.isStar() || name.names.size() > 1) {
+    if (!isBareStar(item)) {
       return Stream.of(item);
     }
     if (names(others).anyMatch(String::isEmpty)) {
       throw StatementErrors.unsupported(
           others, "RETURNING * is not supported here", "name the columns");
     }
-    return Stream.concat(Stream.of(target.alias()), names(others))
-        .map(table ->
-            SqlIdentifier.star(
-                List.of(table, ""),
-                item.getParserPosition(),
-                List.of(item.getParserPosition(), item.getParserPosition())));
+    return Stream.concat(Stream.of(target.alias()), names(others)).map(table -> star(table, item));
   }
 
   /** The names of the items of a FROM clause; empty for an item without one. */
@@ -151,27 +187,30 @@ final class JoinedReturning {
   /**
    * What the change returns.
    *
-   * @param rows whose first column is the row id
+   * @param rows the input of the change
    * @param first the position of the first carried column
    */
   ReturningClause clause(Query rows, int first) {
     List<Expression> expressions = new ArrayList<>();
     List<ResultColumn> columns = new ArrayList<>();
     int next = first;
+    // RETURNING does not see what comes before the columns of the row, such as its id.
+    int unseen = first - target.columnCount();
     for (Item item : items) {
       if (item.width() == 0) {
         ReturningClause own =
             ReturningClause.direct(
                 SqlNodeList.of(item.node()),
                 item.versions(),
-                rows.plan().columns().size() - 1,
+                rows.plan().columns().size() - unseen,
                 target,
                 scope);
         expressions.addAll(own.expressions());
         columns.addAll(own.columns());
       }
       for (int i = 0; i < item.width(); i++, next++) {
-        expressions.add(new Expression.Column(next - 1, rows.plan().columns().get(next).type()));
+        expressions.add(
+            new Expression.Column(next - unseen, rows.plan().columns().get(next).type()));
         columns.add(rows.columns().get(next));
       }
     }

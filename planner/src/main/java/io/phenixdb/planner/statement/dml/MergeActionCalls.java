@@ -44,7 +44,8 @@ final class MergeActionCalls extends SqlShuttle {
         : super.visit(call);
   }
 
-  private static SqlNode exists(String version) {
+  /** Whether the row has a version, {@code old} or {@code new}. */
+  static SqlNode exists(String version) {
     return Trees.isNotNull(Trees.name(version, HiddenColumns.PRESENT));
   }
 

@@ -156,11 +156,19 @@ final class MergePlanner {
     for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
       items.add(column(ordinal, actions, conditions));
     }
-    SqlSelect select = Selects.of(items, join(), null);
-    PhysicalPlan input = ChangePlanner.typed(scope.query(select).plan(), 2, target);
+    SqlNode from = join();
+    SqlNodeList returned = MergeActionCalls.resolved(clauses.returning());
+    JoinedReturning joined =
+        JoinedReturning.ofMerge(returned, from, clauses.source(), target, scope);
+    int own = items.size();
+    if (joined != null) {
+      items.addAll(joined.carried());
+    }
+    PlannedStatement.Query rows = scope.query(Selects.of(items, from, null));
+    PhysicalPlan input = ChangePlanner.typed(rows.plan(), 2, target);
     input = target.generated(scope).computed(withDefaults(input, actions, defaults), 2);
     ReturningClause returning =
-        ReturningClause.of(MergeActionCalls.resolved(clauses.returning()), target, scope);
+        joined == null ? ReturningClause.of(returned, target, scope) : joined.clause(rows, own);
     List<ModifyPlan.Check> checks = new ArrayList<>(target.checks(scope));
     boolean readable = !returning.expressions().isEmpty();
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.INSERT_POLICY, readable));

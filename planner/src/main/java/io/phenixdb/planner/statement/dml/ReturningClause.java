@@ -123,7 +123,7 @@ record ReturningClause(
     return new ReturningClause(scalars.expressions(), scalars.columns(), null);
   }
 
-  private static boolean hasQuery(SqlNodeList items) {
+  static boolean hasQuery(SqlNodeList items) {
     return Calls.anyIn(items, call -> call.isA(SqlKind.QUERY));
   }
 
