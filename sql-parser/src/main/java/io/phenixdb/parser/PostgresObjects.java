@@ -123,6 +123,10 @@ final class PostgresObjects {
     if (cursor.take("ALTER", "TABLE")) {
       return ofTable();
     }
+    if (cursor.take("ALTER", "VIEW")) {
+      refuseDefaultOfView();
+      cursor.reset(0);
+    }
     if (cursor.take("ALTER", "SEQUENCE") || cursor.take("ALTER", "INDEX")) {
       String unused = cursor.writtenName();
       return cursor.takeAny(
@@ -145,6 +149,17 @@ final class PostgresObjects {
     return verb == null ? null : ofObject(verb);
   }
 
+  private void refuseDefaultOfView() {
+    cursor.skip("IF", "EXISTS");
+    String unused = cursor.writtenName();
+    if (cursor.sees("ALTER")) {
+      throw ParseError.unsupported(
+          cursor.place(),
+          "the columns of a view cannot have defaults",
+          "set the default on the table");
+    }
+  }
+
   private @Nullable Statement ofTable() {
     cursor.skip("ONLY");
     String unused = cursor.writtenName();
@@ -156,6 +171,12 @@ final class PostgresObjects {
               == null
           ? null
           : unusedProperty();
+    }
+    if (cursor.sees("ENABLE", "ALWAYS") || cursor.sees("ENABLE", "REPLICA")) {
+      throw ParseError.unsupported(
+          cursor.place(),
+          "ENABLE ALWAYS and ENABLE REPLICA are not supported",
+          "write ENABLE TRIGGER; no trigger fires while session_replication_role is replica");
     }
     String property = cursor.takeAny(TABLE_PROPERTIES);
     return property == null || (property.endsWith("(") && cursor.takeAny(VIEW_OPTIONS) != null)

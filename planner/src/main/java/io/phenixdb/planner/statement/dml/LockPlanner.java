@@ -15,6 +15,7 @@ import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowLockMode;
@@ -47,7 +48,12 @@ record LockPlanner(StatementScope scope) {
     PhysicalPlan input = ChangePlanner.typed(scope.query(rows(lock, target)).plan(), 1, target);
     ReturningClause returning =
         ReturningClause.direct(lock.select().getSelectList(), target, scope);
-    return modification(lock, target.definition(), List.of(), input, returning);
+    Modification modification =
+        modification(lock, target.definition(), List.of(), input, returning);
+    if (target.isAuthorized()) {
+      scope.authorize(modification.plan());
+    }
+    return modification;
   }
 
   private static boolean returnsRowIds(RowLock lock) {
@@ -59,7 +65,17 @@ record LockPlanner(StatementScope scope) {
     SqlIdentifier name =
         item instanceof SqlCall aliased ? aliased.operand(0) : (SqlIdentifier) item;
     TargetTable target =
-        TargetTable.of(name, item instanceof SqlCall aliased ? aliased.operand(1) : null, scope);
+        TargetTable.of(
+            name,
+            item instanceof SqlCall aliased ? aliased.operand(1) : null,
+            scope,
+            Privilege.UPDATE);
+    if (target.isTriggeredView()) {
+      throw StatementErrors.unsupported(
+          name,
+          "the rows of a view with INSTEAD OF triggers cannot be locked",
+          "lock those of its tables");
+    }
     if (!target.heirs(name, scope).isEmpty()) {
       throw StatementErrors.unsupported(
           name, "the rows of a table that others inherit cannot be locked", "write FROM ONLY");
@@ -164,9 +180,9 @@ record LockPlanner(StatementScope scope) {
   private static SqlNode rows(RowLock lock, TargetTable target) {
     SqlParserPos position = lock.getParserPosition();
     List<SqlNode> items = new ArrayList<>();
-    items.add(ChangePlanner.rowId(target.alias()));
+    items.add(target.rowId());
     for (int ordinal = 0; ordinal < target.columnCount(); ordinal++) {
-      items.add(ChangePlanner.column(target, ordinal));
+      items.add(target.column(ordinal));
     }
     SqlNode select =
         Selects.of(
