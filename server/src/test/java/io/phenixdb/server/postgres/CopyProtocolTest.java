@@ -210,6 +210,24 @@ class CopyProtocolTest {
   }
 
   @Test
+  void binaryDataWithoutAColumnListLeavesOutIdentitiesThatAreAlwaysGenerated() throws Exception {
+    try (Connection connection = server.connect()) {
+      connection
+          .createStatement()
+          .execute("CREATE TABLE numbered (id INT GENERATED ALWAYS AS IDENTITY, n INT)");
+      ByteArrayOutputStream data = new ByteArrayOutputStream();
+      copy(connection).copyOut("COPY (SELECT 7) TO STDOUT (FORMAT binary)", data);
+      copy(connection)
+          .copyIn(
+              "COPY numbered FROM STDIN (FORMAT binary)",
+              new ByteArrayInputStream(data.toByteArray()));
+      StringWriter text = new StringWriter();
+      copy(connection).copyOut("COPY numbered TO STDOUT", text);
+      assertEquals("1\t7\n", text.toString());
+    }
+  }
+
+  @Test
   void theReturnedRowsOfAChangeAreCopied() throws Exception {
     try (Connection connection = server.connect()) {
       assertEquals(3, copy(connection).copyIn("COPY t FROM STDIN", new StringReader(ROWS)));
