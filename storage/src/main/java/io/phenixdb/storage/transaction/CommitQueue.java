@@ -107,8 +107,8 @@ public final class CommitQueue {
 
   private void advance() {
     if (!running && due() instanceof Ticket first) {
-      running = true;
       first.threads.execute(this::runTurns);
+      running = true;
     }
   }
 

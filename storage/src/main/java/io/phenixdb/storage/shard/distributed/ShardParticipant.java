@@ -273,14 +273,11 @@ final class ShardParticipant {
    */
   boolean servesNewest() {
     long term = commits().leadingTerm();
-    long now = clock.now();
     if (!holdsLease()) {
       return false;
     }
-    for (Pending commit : pending.values()) {
-      if (commit.timestamp() > now) {
-        break;
-      } else if (commit.intentId() != 0 && !QuorumWait.completes(commit.settled(), POLL_MILLIS)) {
+    for (Pending commit : pending.isEmpty() ? List.<Pending>of() : pendingIn(clock.now())) {
+      if (commit.intentId() != 0 && !QuorumWait.completes(commit.settled(), POLL_MILLIS)) {
         return false;
       }
     }

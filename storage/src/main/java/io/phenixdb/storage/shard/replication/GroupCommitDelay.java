@@ -16,28 +16,44 @@ final class GroupCommitDelay {
   /** The newest round has this fraction of the weight in the mean. */
   private static final int SMOOTHING = 4;
 
+  private int waiting;
+  private int carried;
   private int expected;
+  private boolean inFlight;
+  private long sentNanos;
   private long roundNanos;
-  private long endNanos;
+  private long dueNanos;
 
-  /**
-   * Notes a round of replication.
-   *
-   * @param writers the commits that it carried, and those that are waiting now
-   */
-  void replicated(int writers, long startNanos, long nowNanos) {
-    expected = writers;
-    roundNanos += (Math.min(nowNanos - startNanos, MAX_NANOS) - roundNanos) / SMOOTHING;
-    endNanos = nowNanos + roundNanos;
+  /** A writer has proposed a commit. */
+  void arrived() {
+    waiting++;
   }
 
-  /** Whether so many commits make an entry that need not wait. */
-  boolean isComplete(int waiting) {
+  /** An entry leaves with the commits so far. */
+  void sent(long nowNanos) {
+    carried = waiting;
+    waiting = 0;
+    inFlight = true;
+    sentNanos = nowNanos;
+  }
+
+  /** A record of that entry has come back. Called before its writer can propose again. */
+  void returned(long nowNanos) {
+    if (inFlight) {
+      inFlight = false;
+      expected = carried + waiting;
+      roundNanos += (Math.min(nowNanos - sentNanos, MAX_NANOS) - roundNanos) / SMOOTHING;
+      dueNanos = nowNanos + roundNanos;
+    }
+  }
+
+  /** Whether all writers have arrived that are expected. */
+  boolean isComplete() {
     return waiting >= expected;
   }
 
-  /** How much longer some commits wait for others; 0 if they go now. */
-  long remainingNanos(int waiting, long nowNanos) {
-    return isComplete(waiting) ? 0 : Math.max(0, endNanos - nowNanos);
+  /** How much longer the next entry waits; 0 if it goes now. */
+  long remainingNanos(long nowNanos) {
+    return isComplete() ? 0 : Math.max(0, dueNanos - nowNanos);
   }
 }

@@ -57,11 +57,11 @@ public final class ReplicatedLog implements CommitLog {
 
   private final GroupCommitDelay delay = new GroupCommitDelay();
 
-  /** The proposals of writers since the present entry was begun. */
-  private int writers;
-
   /** Whether the queue has a record that must not wait for more writers. */
   private boolean urgent;
+
+  /** Whether the proposer waits for more writers, and so wakes by itself. */
+  private boolean gathering;
 
   private volatile long term;
 
@@ -185,7 +185,8 @@ public final class ReplicatedLog implements CommitLog {
     synchronized (lock) {
       if (leading && !closed) {
         queue.add(new Proposal(term, records, future));
-        if (++writers == 1 || delay.isComplete(writers)) {
+        delay.arrived();
+        if (!gathering || delay.isComplete()) {
           lock.notifyAll();
         }
         return future;
@@ -234,63 +235,46 @@ public final class ReplicatedLog implements CommitLog {
         new EntryWriter(
             shared.maxEntryBytes() - sealing.extraBytes(),
             entry -> shared.append(sealing.seal(entry)).join());
-    while (awaitGroup() instanceof Integer carried) {
-      long start = System.nanoTime();
-      proposeQueued(out);
-      synchronized (lock) {
-        delay.replicated(carried + writers, start, System.nanoTime());
+    while (awaitGroup() instanceof Proposal first) {
+      try {
+        out.begin(first.term());
+        Proposal next = first;
+        while (next != null) {
+          write(next, out);
+          next = out.isFilling() ? null : take(first.term());
+        }
+        synchronized (lock) {
+          delay.sent(System.nanoTime());
+          urgent = !queue.isEmpty(); // What did not fit has waited already.
+        }
+        out.flush();
+      } catch (CompletionException e) {
+        // Open whether it will be in the log: that is decided before anybody leads again.
+        endTerm(first.term());
       }
     }
   }
 
-  /** Waits until an entry is due, and returns the number of its writers; null after the closing. */
-  private @Nullable Integer awaitGroup() {
+  /** Waits until an entry is due, and takes its first proposal; null after the closing. */
+  private @Nullable Proposal awaitGroup() {
     synchronized (lock) {
       try {
         while (!closed) {
-          long nanos = urgent ? 0 : delay.remainingNanos(writers, System.nanoTime());
-          if (queue.isEmpty()) {
-            lock.wait();
-          } else if (nanos > 0) {
+          long nanos = urgent ? 0 : delay.remainingNanos(System.nanoTime());
+          gathering = !queue.isEmpty() && nanos > 0;
+          if (gathering) {
             TimeUnit.NANOSECONDS.timedWait(lock, nanos);
-          } else {
-            int carried = writers;
-            writers = 0;
+          } else if (queue.peek() instanceof Proposal head) {
             urgent = false;
-            return carried;
+            return take(head.term());
+          } else {
+            lock.wait();
           }
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
       return null;
-    }
-  }
-
-  /** Replicates proposals of one term from the head of the queue, until an entry is half full. */
-  private void proposeQueued(EntryWriter out) {
-    if (!(take(null) instanceof Proposal first)) {
-      return;
-    }
-    try {
-      out.begin(first.term());
-      for (Proposal next = first; next != null; next = take(first.term())) {
-        write(next, out);
-        if (out.isFilling()) {
-          hurry();
-          break;
-        }
-      }
-      out.flush();
-    } catch (CompletionException e) {
-      // Open whether it will be in the log: that is decided before anybody leads again.
-      endTerm(first.term());
-    }
-  }
-
-  private void hurry() {
-    synchronized (lock) {
-      urgent = true;
     }
   }
 
@@ -324,12 +308,13 @@ public final class ReplicatedLog implements CommitLog {
             cause);
   }
 
-  /** The head of the queue if it was proposed in a term, or in any for null. */
-  private @Nullable Proposal take(@Nullable Long inTerm) {
+  /** Takes the head of the queue if it was proposed in a term. */
+  private @Nullable Proposal take(long inTerm) {
     synchronized (lock) {
-      Proposal head = queue.peek();
       Proposal next =
-          closed || head == null || (inTerm != null && head.term() != inTerm) ? null : queue.poll();
+          !closed && queue.peek() instanceof Proposal head && head.term() == inTerm
+              ? queue.remove()
+              : null;
       if (next != null) {
         proposed.add(next);
       }
@@ -428,6 +413,7 @@ public final class ReplicatedLog implements CommitLog {
         return null;
       }
       proposed.remove();
+      delay.returned(System.nanoTime());
       return oldest.future();
     }
   }

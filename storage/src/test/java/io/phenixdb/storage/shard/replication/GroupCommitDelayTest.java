@@ -6,35 +6,62 @@ import org.junit.jupiter.api.Test;
 
 class GroupCommitDelayTest {
   private static final long MILLISECOND = 1_000_000;
+  private static final double ROUNDING_NANOS = 10;
 
   private final GroupCommitDelay delay = new GroupCommitDelay();
   private long now;
 
+  private void arrive(int writers) {
+    for (int writer = 0; writer < writers; writer++) {
+      delay.arrived();
+    }
+  }
+
   private void rounds(int writers, long millis) {
     for (int round = 0; round < 100; round++) {
+      arrive(writers);
+      delay.sent(now);
       now += millis * MILLISECOND;
-      delay.replicated(writers, now - millis * MILLISECOND, now);
+      delay.returned(now);
     }
   }
 
   @Test
-  void theFirstCommitAndASingleWriterNeverWait() {
-    assertEquals(0, delay.remainingNanos(1, now));
+  void aSingleWriterNeverWaitsHoweverSoonItReturns() {
+    assertEquals(0, delay.remainingNanos(now));
     rounds(1, 2);
-    assertEquals(0, delay.remainingNanos(1, now));
+    arrive(1);
+    delay.returned(now);
+    assertEquals(0, delay.remainingNanos(now));
   }
 
   @Test
   void anEntryWaitsForTheWritersOfTheLastRoundForOneRound() {
     rounds(8, 2);
-    assertEquals(2 * MILLISECOND, delay.remainingNanos(7, now), 10);
-    assertEquals(0, delay.remainingNanos(8, now));
-    assertEquals(0, delay.remainingNanos(1, now + 2 * MILLISECOND));
+    arrive(7);
+    assertEquals(2 * MILLISECOND, delay.remainingNanos(now), ROUNDING_NANOS);
+    assertEquals(0, delay.remainingNanos(now + 2 * MILLISECOND));
+    arrive(1);
+    assertEquals(0, delay.remainingNanos(now));
+  }
+
+  @Test
+  void twoGroupsThatTakeTurnsBecomeOne() {
+    rounds(4, 2);
+    arrive(4);
+    delay.sent(now);
+    arrive(4);
+    now += 2 * MILLISECOND;
+    delay.returned(now);
+    assertEquals(2 * MILLISECOND, delay.remainingNanos(now), ROUNDING_NANOS);
+    arrive(4);
+    assertEquals(0, delay.remainingNanos(now));
   }
 
   @Test
   void slowRoundsDelayAnEntryByAtMostTwentyMilliseconds() {
     rounds(8, 5_000);
-    assertEquals(20 * MILLISECOND, delay.remainingNanos(1, now), 10);
+    arrive(1);
+    assertEquals(20 * MILLISECOND, delay.remainingNanos(now), ROUNDING_NANOS);
   }
 }
