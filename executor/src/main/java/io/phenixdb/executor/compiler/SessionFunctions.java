@@ -151,7 +151,7 @@ final class SessionFunctions {
   }
 
   private static void currentSchema(EvaluationContext context, ColumnBuilder out) {
-    if (context.sessions().searchPath().isEmpty() && context.postgresOutput() != null) {
+    if (context.postgresOutput() != null && context.sessions().searchPath().isEmpty()) {
       out.appendNull();
     } else {
       out.appendString(context.schemaName(context.schema()));
