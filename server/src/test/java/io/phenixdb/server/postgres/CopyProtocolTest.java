@@ -2,6 +2,7 @@ package io.phenixdb.server.postgres;
 
 import static io.phenixdb.server.postgres.WireClient.state;
 import static io.phenixdb.server.postgres.WireClient.types;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -84,7 +85,7 @@ class CopyProtocolTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"text", "csv", "csv, HEADER", "binary"})
+  @ValueSource(strings = {"text", "csv", "csv, HEADER"})
   void identitiesComeBack(String format) throws Exception {
     server.run(
         "CREATE TABLE saved (name TEXT, id INT GENERATED ALWAYS AS IDENTITY (START WITH 7))",
@@ -224,6 +225,9 @@ class CopyProtocolTest {
       StringWriter text = new StringWriter();
       copy(connection).copyOut("COPY numbered TO STDOUT", text);
       assertEquals("1\t7\n", text.toString());
+      ByteArrayOutputStream saved = new ByteArrayOutputStream();
+      copy(connection).copyOut("COPY numbered TO STDOUT (FORMAT binary)", saved);
+      assertArrayEquals(data.toByteArray(), saved.toByteArray());
     }
   }
 

@@ -91,7 +91,7 @@ public final class FileImport {
     }
     if (copy.format().equalsIgnoreCase(PhysicalPlan.Records.BINARY)) {
       copy.options().requireOnly(Set.of(), "binary data");
-      BatchInserter inserter = inserters.apply(FieldPlaces.withoutIdentities(copy));
+      BatchInserter inserter = inserters.apply(copy.columns());
       return Outcome.count(
           insert(source.binary(inserter.types()), inserter, "the data", -1, context));
     }

@@ -63,7 +63,7 @@ public record CopyPlanner(DdlScope scope) {
           "COPY TO has no WHERE",
           "write COPY (SELECT ... WHERE ...) TO");
     }
-    SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement);
+    SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement, format);
     if (scope.queries() instanceof StatementScope statementScope
         && ModificationPlanner.plan(source, statementScope)
             instanceof PlannedStatement.Modification change) {
@@ -128,7 +128,7 @@ public record CopyPlanner(DdlScope scope) {
     TableDefinition table = relation.table();
     return new Command.CopyFrom(
         table,
-        columns(relation, statement),
+        columns(relation, statement, format),
         statement.columns() != null,
         file == null ? null : file(file),
         statement.data(),
@@ -182,15 +182,19 @@ public record CopyPlanner(DdlScope scope) {
 
   /**
    * The columns of a file: those listed, or all but generated columns. The standard dialect also
-   * leaves out GENERATED ALWAYS identities.
+   * leaves out GENERATED ALWAYS identities. So does binary data, whose fields are fixed before the
+   * client sends it: programs rely on those that earlier releases ask for.
    */
-  private List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
+  private List<Integer> columns(
+      PartitionedRelation relation, CopyStatement statement, String format) {
     TableDefinition table = relation.table();
     SqlNodeList listed = statement.columns();
     if (listed != null) {
       return CatalogNames.columns(table, listed);
     }
-    boolean identities = scope.context().dialect().isPostgres();
+    boolean identities =
+        scope.context().dialect().isPostgres()
+            && !format.equalsIgnoreCase(PhysicalPlan.Records.BINARY);
     return relation.columns().stream()
         .filter(column ->
             !column.isGenerated() && (identities || column.identity() != IdentityKind.ALWAYS))
@@ -198,13 +202,13 @@ public record CopyPlanner(DdlScope scope) {
         .toList();
   }
 
-  private SqlNode tableQuery(CopyStatement statement) {
+  private SqlNode tableQuery(CopyStatement statement, String format) {
     SqlIdentifier name = (SqlIdentifier) statement.source();
     TableDefinition table = scope.names().findTable(name);
     SqlNodeList listed = statement.columns();
     List<String> columns = new ArrayList<>();
     if (table != null) {
-      List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement);
+      List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement, format);
       ordinals.forEach(i -> columns.add(table.columns().get(i).name()));
     } else if (listed != null) {
       listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));
