@@ -101,8 +101,12 @@
     <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
     <phenix.test.included></phenix.test.included>
     <phenix.test.excluded></phenix.test.excluded>
-    <!-- Most test JVMs end before the optimizing compiler pays off, so a second JVM takes its core. -->
-    <phenix.test.jit>-XX:TieredStopAtLevel=1</phenix.test.jit>
+    <!--
+      Most test JVMs end before the optimizing compiler pays off, so a second JVM takes its core.
+      Without that compiler the code cache has 48 MB, and a long run would flush it again and again.
+    -->
+    <phenix.test.jit.simple>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</phenix.test.jit.simple>
+    <phenix.test.jit>${phenix.test.jit.simple}</phenix.test.jit>
     <!-- For modules whose long tests compute much, or have to run the SIMD kernels. -->
     <phenix.test.jit.computing></phenix.test.jit.computing>
   </properties>
@@ -341,7 +345,7 @@
       <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
       <properties>
         <phenix.test.excluded>long</phenix.test.excluded>
-        <phenix.test.jit.computing>-XX:TieredStopAtLevel=1</phenix.test.jit.computing>
+        <phenix.test.jit.computing>${phenix.test.jit.simple}</phenix.test.jit.computing>
         <forkCount>2</forkCount>
       </properties>
     </profile>
