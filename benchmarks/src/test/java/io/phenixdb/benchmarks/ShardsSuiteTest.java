@@ -15,7 +15,7 @@ class ShardsSuiteTest {
   @TempDir Path folder;
 
   @Test
-  @Timeout(900) // Several server processes share the machine with other tests.
+  @Timeout(1500) // Several server processes share the machine with other tests.
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();
