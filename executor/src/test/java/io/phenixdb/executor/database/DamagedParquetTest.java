@@ -32,6 +32,11 @@ class DamagedParquetTest {
 
   private static final int UNCOMPRESSED_SIZE = 7;
 
+  /** Where the footer names the compression of the last column, and the code of Brotli. */
+  private static final int CODEC = 661;
+
+  private static final int BROTLI = 8;
+
   @TempDir private Path folder;
   private Database database;
   private Session session;
@@ -74,10 +79,23 @@ class DamagedParquetTest {
   }
 
   @Test
+  void aFooterThatNamesBrotliIsRefused() {
+    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> copy(with(CODEC, BROTLI)));
+  }
+
+  @Test
   void anyDamageEndsInRowsOrInAnError() throws IOException {
-    long seed = System.nanoTime();
+    damageAtRandom(Long.getLong("phenix.test.seed", System.nanoTime()));
+  }
+
+  @Test
+  void damageThatChangesTheTypeOfAColumnEndsInRowsOrInAnError() throws IOException {
+    damageAtRandom(11_095_000_565_271L);
+  }
+
+  private void damageAtRandom(long seed) throws IOException {
     Random random = new Random(seed);
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < 500 * Integer.getInteger("phenix.test.scale", 1); i++) {
       byte[] damaged = with(random.nextInt(whole.length), random.nextInt());
       String at = "seed " + seed + ", case " + i;
       try {
@@ -85,7 +103,10 @@ class DamagedParquetTest {
         run(session, "TRUNCATE TABLE t");
       } catch (DatabaseException e) {
         assertTrue(
-            e.state().code().startsWith("22") || e.state() == SqlState.OUT_OF_MEMORY, at + e);
+            e.state().code().startsWith("22")
+                || e.state() == SqlState.OUT_OF_MEMORY
+                || String.valueOf(e.getMessage()).contains("is compressed with Brotli"),
+            at + ": " + e);
         assertEquals(0L, value(session, "SELECT COUNT(*) FROM t"), at);
       }
     }

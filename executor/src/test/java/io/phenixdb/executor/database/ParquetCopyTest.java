@@ -6,11 +6,14 @@ import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ParquetCopyTest {
   private static final String COLUMNS =
@@ -166,5 +171,40 @@ class ParquetCopyTest {
     assertEquals(
         "4000000000 18000000000000000000",
         value(session, "SELECT small || ' ' || large FROM counts"));
+  }
+
+  @Test
+  void aColumnOfEveryTypeCanBeReadAsText() {
+    fill(3);
+    String file = "'" + file("text.parquet") + "'";
+    run(session, "COPY thing TO " + file);
+    run(session, "SET TIME ZONE 'Asia/Kolkata'");
+    for (String column :
+        "flag small big r d money wide day clock moment instant u".split(" ", -1)) {
+      run(session, "CREATE TABLE texts (id INT, " + column + " VARCHAR)");
+      run(session, "COPY texts FROM " + file);
+      assertEquals(
+          rows(session, "SELECT id, CAST(" + column + " AS VARCHAR) FROM thing ORDER BY id"),
+          rows(session, "SELECT * FROM texts ORDER BY id"),
+          column);
+      run(session, "DROP TABLE texts");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "instant, BIGINT, 22P04", "day, DOUBLE, 22P04", "big, DATE, 22P04", "u, BOOLEAN, 22P04",
+    "numbers, INT, 22P04", "flag, INT ARRAY, 22P04", "big, SMALLINT, 22003", "name, CHAR(2), 22001"
+  })
+  void aValueThatDoesNotFitIsADataErrorWithItsPlace(String column, String type, String state) {
+    fill(1);
+    String file = "'" + file("unfit.parquet") + "'";
+    run(session, "COPY thing TO " + file);
+    run(session, "CREATE TABLE other (" + column + " " + type + ")");
+    DatabaseException error =
+        assertThrows(DatabaseException.class, () -> run(session, "COPY other FROM " + file));
+    assertEquals(state, error.state().code());
+    assertTrue(
+        error.getMessage().matches("row 1 of .*, column " + column + ": .*"), error::getMessage);
   }
 }

@@ -99,7 +99,25 @@ final class ParquetRows implements FileRows {
 
   @Override
   public void append(int field, ColumnBuilder column) {
-    BoxedValues.append(column, values.toLayout(value(field, column.type()), column.type()));
+    Object value = value(field, column.type());
+    try {
+      BoxedValues.append(column, values.toLayout(value, column.type()));
+    } catch (DatabaseException e) {
+      throw unfit(Objects.requireNonNull(fields.get(field)), column.type(), e);
+    }
+  }
+
+  /** A failed conversion is a fault of the file's data, so the error names its place and type. */
+  private DatabaseException unfit(SchemaNode field, DataType wanted, DatabaseException cause) {
+    String place = "row %d of %s, column %s: ".formatted(read, file.name(), field.name());
+    return cause.state() == SqlState.CANNOT_COERCE
+        ? new DatabaseException(
+            SqlState.BAD_COPY_FILE_FORMAT,
+            place
+                + "%s cannot be read as %s; convert it in a query of read_parquet"
+                    .formatted(ParquetTypes.of(field), wanted),
+            cause)
+        : new DatabaseException(cause.state(), place + cause.getMessage(), cause);
   }
 
   private @Nullable Object value(int field, DataType type) {

@@ -197,6 +197,9 @@ final class JavaParameters {
       case OffsetDateTime dateTime ->
           ValueText.standard(
               DataType.TIMESTAMP_TZ, DateTimes.micros(dateTime.toInstant()), dateTime.getOffset());
+      case ZonedDateTime dateTime -> text(dateTime.toOffsetDateTime(), type);
+      case Instant instant ->
+          ValueText.standard(DataType.TIMESTAMP_TZ, DateTimes.micros(instant), zone);
       default -> throw unfit(value, type);
     };
   }
