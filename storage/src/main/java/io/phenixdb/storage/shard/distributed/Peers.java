@@ -5,7 +5,6 @@ import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.table.state.QuorumWait;
 import java.util.List;
 import java.util.Map;
@@ -79,9 +78,9 @@ public final class Peers {
     throw QuorumWait.unavailable("a leader of shard " + shard);
   }
 
-  /** Whether a node is known to have all calls of this one. */
-  boolean isUpToDate(String node) {
-    return node.equals(nodes.self()) || rpc.revisionOf(node) >= Since.CURRENT;
+  /** Whether a node is known to have the calls that {@link RequestBatches} send. */
+  boolean takesBatches(String node) {
+    return node.equals(nodes.self()) || rpc.revisionOf(node) >= RequestBatches.REVISION;
   }
 
   <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {

@@ -15,46 +15,49 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the short questions of many sessions to another node. One request for each route is in
- * flight, and the questions that arrive meanwhile form the next. A question stays without an answer
+ * Combines the short requests of many sessions to another node. One batch for each route is in
+ * flight, and the requests that arrive meanwhile form the next. A request stays without an answer
  * after any failure or delay, so its session needs a slower way that can wait. Thread-safe.
  *
- * @param <R> what the questions of one request have in common
- * @param <Q> a question
+ * @param <R> what the requests of one batch have in common
+ * @param <Q> a request
  * @param <A> an answer
  */
 final class RequestBatches<R, Q, A> {
-  private static final int MAX_QUESTIONS = 256;
+  /** The first revision of the protocol that has batched calls. */
+  static final int REVISION = 2;
 
-  /** A question cannot be cancelled, so it is not waited for long. */
+  private static final int MAX_REQUESTS = 256;
+
+  /** A request cannot be cancelled, so it is not waited for long. */
   private static final long WAIT_MILLIS = 500;
 
   private final Executor threads;
-  private final BiFunction<R, List<Q>, List<@Nullable A>> request;
+  private final BiFunction<R, List<Q>, List<@Nullable A>> sender;
 
   /** Has an entry while a sender runs. Guarded by itself. */
   private final Map<R, List<Waiter<Q, A>>> waiting = new HashMap<>();
 
-  private record Waiter<Q, A>(Q question, CompletableFuture<@Nullable A> answer) {}
+  private record Waiter<Q, A>(Q request, CompletableFuture<@Nullable A> answer) {}
 
   /**
    * Batches that a function sends.
    *
-   * @param request returns an answer or null for each question
+   * @param sender returns an answer or null for each request
    */
-  RequestBatches(Executor threads, BiFunction<R, List<Q>, List<@Nullable A>> request) {
+  RequestBatches(Executor threads, BiFunction<R, List<Q>, List<@Nullable A>> sender) {
     this.threads = threads;
-    this.request = request;
+    this.sender = sender;
   }
 
-  /** Sends a question with the next request on a route. */
-  CompletableFuture<@Nullable A> submit(R route, Q question) {
-    Waiter<Q, A> waiter = new Waiter<>(question, new CompletableFuture<>());
+  /** Sends a request with the next batch on a route. */
+  CompletableFuture<@Nullable A> submit(R route, Q request) {
+    Waiter<Q, A> waiter = new Waiter<>(request, new CompletableFuture<>());
     boolean isFirst;
     synchronized (waiting) {
       isFirst = !waiting.containsKey(route);
       List<Waiter<Q, A>> next = waiting.computeIfAbsent(route, _ -> new ArrayList<>());
-      if (next.size() == MAX_QUESTIONS) {
+      if (next.size() == MAX_REQUESTS) {
         return CompletableFuture.completedFuture(null);
       }
       next.add(waiter);
@@ -65,7 +68,7 @@ final class RequestBatches<R, Q, A> {
     return waiter.answer;
   }
 
-  /** The answer to a question that was submitted, or null. */
+  /** The answer to a request that was submitted, or null. */
   static <A> @Nullable A await(CompletableFuture<@Nullable A> answer) {
     try {
       return answer.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
@@ -81,7 +84,7 @@ final class RequestBatches<R, Q, A> {
     for (List<Waiter<Q, A>> batch = take(route); !batch.isEmpty(); batch = take(route)) {
       try {
         List<@Nullable A> answers =
-            request.apply(route, batch.stream().map(Waiter::question).toList());
+            sender.apply(route, batch.stream().map(Waiter::request).toList());
         for (int i = 0; i < batch.size(); i++) {
           batch.get(i).answer.complete(answers.get(i));
         }
