@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -12,16 +13,20 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.RowIdSet;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The filter of a search, put to rows of the table. Confined to one run. */
 public final class RowCondition {
   private final int filterColumns;
-  private final List<DataType> inputTypes;
+  private final int inputWidth;
   private final @Nullable Evaluator condition;
   private final ExecutionContext context;
-  private final boolean perInputRow;
+
+  /** The columns of the input that the filter reads. */
+  private final List<Integer> readInput;
 
   /**
    * A filter.
@@ -34,36 +39,18 @@ public final class RowCondition {
       @Nullable Evaluator condition,
       ExecutionContext context) {
     this.filterColumns = plan.filterColumns().size();
-    this.inputTypes = inputTypes;
+    this.inputWidth = inputTypes.size();
     this.condition = condition;
     this.context = context;
-    this.perInputRow = plan.filter() != null && readsInput(plan.filter(), inputTypes.size());
-  }
-
-  private static boolean readsInput(Expression expression, int inputWidth) {
-    return switch (expression) {
-      case Expression.Column column -> column.index() < inputWidth;
-      case Expression.Call call ->
-          call.arguments().stream().anyMatch(argument -> readsInput(argument, inputWidth));
-      case Expression.Cast cast -> readsInput(cast.operand(), inputWidth);
-      case Expression.Case branches ->
-          branches.conditions().stream().anyMatch(e -> readsInput(e, inputWidth))
-              || branches.results().stream().anyMatch(e -> readsInput(e, inputWidth))
-              || readsInput(branches.otherwise(), inputWidth);
-      case Expression.InList list ->
-          readsInput(list.operand(), inputWidth)
-              || list.values().stream().anyMatch(e -> readsInput(e, inputWidth));
-      case Expression.Constant constant -> false;
-      case Expression.Parameter parameter -> false;
-      case Expression.ScalarSubquery subquery -> false;
-      case Expression.ExistsSubquery subquery -> false;
-      case Expression.NextValue next -> false;
-    };
+    this.readInput =
+        inputWidth > 0 && plan.filter() instanceof Expression filter
+            ? ColumnPositions.of(filter).stream().filter(column -> column < inputWidth).toList()
+            : List.of();
   }
 
   /** Whether it passes other rows for other input rows. */
   public boolean perInputRow() {
-    return perInputRow;
+    return !readInput.isEmpty();
   }
 
   /**
@@ -87,16 +74,19 @@ public final class RowCondition {
   /** Rows as the filter reads them: each beside the input row. */
   private Batch withInput(@Nullable Batch input, int inputRow, Batch rows) {
     int size = rows.size();
-    int width = inputTypes.size();
-    ColumnVector[] columns = new ColumnVector[width + filterColumns];
-    for (int i = 0; i < width; i++) {
-      columns[i] =
-          input == null || !perInputRow
-              ? Columns.nulls(inputTypes.get(i), size)
-              : Columns.broadcast(input.column(i).gather(new int[] {inputRow}, 1), size);
+    ColumnVector[] columns = new ColumnVector[inputWidth + filterColumns];
+    if (inputWidth > 0) {
+      // Repeating a column that is not read, such as the query vector, would cost more than the
+      // test.
+      Arrays.fill(columns, Columns.nulls(DataType.BOOLEAN, size));
     }
-    for (int i = width; i < columns.length; i++) {
-      columns[i] = rows.column(i - width);
+    for (int i : readInput) {
+      columns[i] =
+          Columns.broadcast(
+              Objects.requireNonNull(input).column(i).gather(new int[] {inputRow}, 1), size);
+    }
+    for (int i = inputWidth; i < columns.length; i++) {
+      columns[i] = rows.column(i - inputWidth);
     }
     return Batch.of(size, columns);
   }
