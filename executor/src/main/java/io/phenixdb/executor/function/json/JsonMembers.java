@@ -3,11 +3,14 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells which top-level members of a document a function reads, and removes the others. */
 public final class JsonMembers {
@@ -17,25 +20,52 @@ public final class JsonMembers {
           "\"(?:[^\"\\\\]|\\\\.)*+\"|\\$\\w+|\\$\\.(?:\"(?<quoted>[^\"\\\\]*)\"|(?<plain>\\w++)(?=$|[ .\\[)=!<>?])(?! *\\())|(?<root>\\$)");
 
   private static final Set<ScalarFunction> BY_NAME =
-      Set.of(JsonFunction.JSON_FIELD, JsonFunction.JSON_FIELD_TEXT, JsonFunction.JSON_HAS_KEY);
+      Set.of(
+          JsonFunction.JSON_FIELD,
+          JsonFunction.JSON_FIELD_TEXT,
+          JsonFunction.JSON_SUBSCRIPT,
+          JsonFunction.JSON_HAS_KEY,
+          JsonFunction.JSON_HAS_ANY_KEY,
+          JsonFunction.JSON_HAS_ALL_KEYS);
+  private static final Set<ScalarFunction> BY_STEPS =
+      Set.of(JsonFunction.JSON_PATH, JsonFunction.JSON_PATH_TEXT);
   private static final Set<ScalarFunction> BY_PATH =
       Set.of(
           JsonFunction.JSON_PATH_MATCH,
           JsonFunction.JSON_PATH_MATCHED,
-          JsonFunction.JSON_PATH_EXISTS);
+          JsonFunction.JSON_PATH_EXISTS,
+          JsonFunction.JSON_VALUE,
+          JsonFunction.JSON_QUERY,
+          JsonFunction.JSON_EXISTS);
 
   private JsonMembers() {}
 
   /** Whether a function's second argument names what it reads of its first. */
   public static boolean selectsMembers(ScalarFunction function) {
     return BY_NAME.contains(function)
+        || BY_STEPS.contains(function)
         || BY_PATH.contains(function)
         || function == JsonFunction.JSON_CONTAINS;
   }
 
-  /** Adds the members that such a function reads; false if it may read any. */
-  public static boolean addRead(ScalarFunction function, String argument, Set<String> names) {
-    if (BY_NAME.contains(function)) {
+  /**
+   * Adds the members that such a function reads; false if it may read any.
+   *
+   * @param argument its second, in layout form
+   */
+  public static boolean addRead(
+      ScalarFunction function, @Nullable Object argument, Set<String> names) {
+    return switch (argument) {
+      case byte[] text -> addNamed(function, new String(text, StandardCharsets.UTF_8), names);
+      case Object[] steps when BY_STEPS.contains(function) ->
+          steps.length > 0 && addRead(function, steps[0], names);
+      case Object[] keys -> Arrays.stream(keys).allMatch(key -> addRead(function, key, names));
+      case null, default -> false;
+    };
+  }
+
+  private static boolean addNamed(ScalarFunction function, String argument, Set<String> names) {
+    if (BY_NAME.contains(function) || BY_STEPS.contains(function)) {
       names.add(argument);
     } else if (BY_PATH.contains(function)) {
       for (Matcher token = PATH_TOKEN.matcher(argument); token.find(); ) {

@@ -17,7 +17,6 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.RowIdSet;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,9 +108,7 @@ public record MemberFilter(
   MemberDictionary.@Nullable Key key(PhysicalPlan.FilteredSearch plan, ExecutionContext context) {
     Set<String> names = new HashSet<>();
     for (Access access : accesses) {
-      if (!(access.argument.value(context) instanceof byte[] text)
-          || !JsonMembers.addRead(
-              access.function, new String(text, StandardCharsets.UTF_8), names)) {
+      if (!JsonMembers.addRead(access.function, access.argument.value(context), names)) {
         return null;
       }
     }
