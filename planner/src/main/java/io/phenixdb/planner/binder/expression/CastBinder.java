@@ -251,8 +251,8 @@ final class CastBinder {
 
   /** A vector keeps its dimension. A parameter stays untyped, for its context to complete. */
   private RexNode openVector(RexNode value, VectorTypeNameSpec name, boolean safe, SqlNode place) {
-    if (Untyped.of(value) != null) {
-      return value;
+    if (Untyped.of(value) instanceof Untyped untyped) {
+      return untyped.declaredAs(make, type(name));
     }
     RelDataType type =
         typeOf(value).kind() == TypeKind.VECTOR

@@ -1,9 +1,7 @@
 package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.expression.AllItems;
-import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
-import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.OrderKey;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -195,13 +192,6 @@ record SelectList(List<Item> items) {
 
   /** A cast to a vector of any dimension leaves its operand untyped; nothing completes an item. */
   private static RexNode value(SqlNode item, Scope scope, ExpressionBinder binder) {
-    RexNode value = binder.bind(item, scope);
-    return item.getKind() == SqlKind.CAST
-            && ((SqlCall) item).operand(1) instanceof SqlDataTypeSpec type
-            && type.getTypeNameSpec() instanceof VectorTypeNameSpec vector
-        ? binder
-            .coercion()
-            .like(value, TypeResolver.resolve(vector, binder.make(), binder.relations().context()))
-        : value;
+    return binder.coercion().declared(binder.bind(item, scope));
   }
 }

@@ -65,6 +65,11 @@ public final class Coercion {
     return context.get().followsDateStyle();
   }
 
+  /** See {@link PlanningContext#exactSearch}. */
+  boolean exactSearch() {
+    return context.get().exactSearch();
+  }
+
   /** Makes the expressions. */
   public Expressions make() {
     return make;
@@ -94,6 +99,14 @@ public final class Coercion {
   public RexNode parameter(SqlDynamicParam parameter) {
     parameters.reserve(parameter.getIndex());
     return Untyped.parameter(make, parameter);
+  }
+
+  /** An untyped expression in its {@linkplain Untyped#declaredAs declared type}, if it has one. */
+  public RexNode declared(RexNode node) {
+    return Untyped.of(node) instanceof Untyped untyped
+            && untyped.declared() instanceof RelDataType type
+        ? like(node, type)
+        : node;
   }
 
   /** An expression whose context says nothing about its type: an untyped one is text. */

@@ -44,7 +44,11 @@ public final class CommonTypes {
    * @param construct what they are part of, for the error
    * @throws DatabaseException 42804 if they have none
    */
-  public List<RexNode> unify(List<RexNode> values, String construct, SqlNode place) {
+  public List<RexNode> unify(List<RexNode> given, String construct, SqlNode place) {
+    List<RexNode> values =
+        given.stream().allMatch(Expressions::isFlexible)
+            ? given.stream().map(coercion::declared).toList()
+            : given;
     RelDataType known = null;
     for (RexNode value : values) {
       known =

@@ -19,25 +19,49 @@ import org.jspecify.annotations.Nullable;
 public final class Untyped extends TypedOperator {
   private final SqlNode place;
   private final @Nullable String text;
+  private final @Nullable RelDataType declared;
 
-  private Untyped(String name, SqlNode place, @Nullable String text, RelDataType type) {
+  private Untyped(
+      String name,
+      SqlNode place,
+      @Nullable String text,
+      RelDataType type,
+      @Nullable RelDataType declared) {
     super(name, type);
     this.place = place;
     this.text = text;
+    this.declared = declared;
   }
 
   /** A string literal. */
   public static RexNode literal(Expressions make, String text, SqlNode place) {
-    return call(make, "UNTYPED '" + text, place, text);
+    return call(make, "UNTYPED '" + text, place, text, null);
   }
 
   static RexNode parameter(Expressions make, SqlDynamicParam parameter) {
-    return call(make, "UNTYPED ?" + parameter.getIndex(), parameter, null);
+    return call(make, "UNTYPED ?" + parameter.getIndex(), parameter, null, null);
   }
 
-  private static RexNode call(Expressions make, String name, SqlNode place, @Nullable String text) {
+  private static RexNode call(
+      Expressions make,
+      String name,
+      SqlNode place,
+      @Nullable String text,
+      @Nullable RelDataType declared) {
     RelDataType type = make.type(DataType.NULL, true);
-    return make.builder().makeCall(type, new Untyped(name, place, text, type), List.of());
+    return make.builder().makeCall(type, new Untyped(name, place, text, type, declared), List.of());
+  }
+
+  /**
+   * The same value under a cast to a vector of any dimension. It stays untyped, so that its context
+   * can give the dimension, and has this type otherwise.
+   */
+  public RexNode declaredAs(Expressions make, RelDataType type) {
+    return call(make, getName(), place, text, type);
+  }
+
+  @Nullable RelDataType declared() {
+    return declared;
   }
 
   /** What an expression is if it is untyped; else null. */
