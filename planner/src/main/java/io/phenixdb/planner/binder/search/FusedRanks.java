@@ -6,6 +6,7 @@ import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.divided;
+import static io.phenixdb.planner.syntax.Trees.equal;
 import static io.phenixdb.planner.syntax.Trees.isNotNull;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.names;
@@ -15,11 +16,13 @@ import static io.phenixdb.planner.syntax.Trees.ordered;
 import static io.phenixdb.planner.syntax.Trees.over;
 import static io.phenixdb.planner.syntax.Trees.plus;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
+import static io.phenixdb.planner.syntax.Trees.when;
 
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceOperator;
 import io.phenixdb.planner.binder.macro.NamedArguments;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
@@ -110,24 +113,64 @@ final class FusedRanks {
   /** The query, with the columns {@code $key0}, {@code $key1}, ... and {@code $rank}. */
   SqlNode query(Rows rows) {
     List<SqlNode> keys = names(numbered("$key", rows.keys().size()));
-    SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
     List<SqlNode> parts = new ArrayList<>();
     for (int i = 0; i < arguments.placed().size(); i++) {
-      SqlNode ranking = arguments.placed().get(i);
-      SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(i), DataType.DOUBLE);
-      SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
-      parts.add(
-          select(keys)
-              .item(divided(weight, plus(cast(k, DataType.DOUBLE), rank)), "$part")
-              .from(best(ranking, rows), "b")
-              .where(isNotNull(name("$value")))
-              .build());
+      parts.add(candidates(i, rows).build());
     }
     return select(keys)
         .item(call("sum", name("$part")), "$rank")
         .from(unionAll(parts), "p")
         .groupBy(keys)
         .build();
+  }
+
+  /**
+   * The query for a view or a subquery, whose rows have no key: its columns, then {@link
+   * HiddenColumns#HYBRID_RANK}. Each ranking returns whole rows with their values in all rankings.
+   * Rows that tie in all rankings share their score, and come from the ranking that has found most
+   * of them. So no row appears twice, and duplicates stay.
+   */
+  SqlNode wholeRows(SqlNode from, @Nullable SqlNode condition, List<String> columns) {
+    List<SqlNode> values = new ArrayList<>(names(columns));
+    values.addAll(arguments.placed());
+    List<SqlNode> all = names(numbered("$key", values.size()));
+    List<SqlNode> own = all.subList(0, columns.size());
+    List<SqlNode> ranks = all.subList(columns.size(), all.size());
+    List<SqlNode> parts = new ArrayList<>();
+    for (int i = 0; i < ranks.size(); i++) {
+      parts.add(
+          candidates(i, new Rows(from, condition, values))
+              .item(number(i), "$ranking")
+              .item(over(call("count", name("$value")), ranks, List.of()), "$ties")
+              .item(over(call("row_number"), ranks, List.of()), "$tie")
+              .build());
+    }
+    SqlNode partOnce = when(equal(name("$tie"), number(1)), name("$part"), null);
+    List<SqlNode> mostTiesFirst =
+        List.of(apply(SqlStdOperatorTable.DESC, name("$ties")), name("$ranking"));
+    SqlNode scored =
+        select(own)
+            .item(over(call("sum", partOnce), ranks, List.of()), "$rank")
+            .item(over(call("rank"), ranks, mostTiesFirst), "$choice")
+            .from(unionAll(parts), "p")
+            .build();
+    return select(aliased(own, columns))
+        .item(name("$rank"), HiddenColumns.HYBRID_RANK)
+        .from(scored, "s")
+        .where(equal(name("$choice"), number(1)))
+        .build();
+  }
+
+  /** The keys of the first rows of a ranking, and their {@code $part} of the score. */
+  private SelectBuilder candidates(int position, Rows rows) {
+    SqlNode ranking = arguments.placed().get(position);
+    SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
+    SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(position), DataType.DOUBLE);
+    SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
+    return select(names(numbered("$key", rows.keys().size())))
+        .item(divided(weight, plus(cast(k, DataType.DOUBLE), rank)), "$part")
+        .from(best(ranking, rows), "b")
+        .where(isNotNull(name("$value")));
   }
 
   /** The first rows of a ranking. */

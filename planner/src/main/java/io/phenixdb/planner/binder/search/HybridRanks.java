@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * SELECT t.*, f.rank FROM t JOIN (fusion of a and b among the rows with p) AS f ON f.key = t.key
  * }</pre>
+ *
+ * <p>A view or a subquery has no key, so it is replaced by its ranked rows.
  */
 public final class HybridRanks extends SqlShuttle {
   private final Predicate<SqlCall> isRank;
@@ -49,7 +51,11 @@ public final class HybridRanks extends SqlShuttle {
   /** The calls that differ. */
   private final List<SqlCall> calls = new ArrayList<>();
 
-  private HybridRanks(Predicate<SqlCall> isRank) {
+  /** The only item of FROM if it is a view or a subquery; else null. */
+  private final @Nullable SqlNode derived;
+
+  private HybridRanks(Predicate<SqlCall> isRank, @Nullable SqlNode derived) {
+    this.derived = derived;
     this.isRank = isRank;
   }
 
@@ -66,10 +72,14 @@ public final class HybridRanks extends SqlShuttle {
       return;
     }
     ItemNames.resolve(select);
-    HybridRanks ranks = new HybridRanks(isRank);
+    SqlNode from = select.getFrom();
+    boolean isDerived = from != null && !(from instanceof SqlJoin) && table(from, tables) == null;
+    HybridRanks ranks = new HybridRanks(isRank, isDerived ? from : null);
     ranks.replace(select.getSelectList());
     ranks.replace(order);
-    if (!ranks.calls.isEmpty()) {
+    if (ranks.calls.size() == 1 && ranks.derived != null) {
+      ranks.replaceFrom(select, ranks.derived, tables);
+    } else if (!ranks.calls.isEmpty()) {
       ranks.join(select, tables);
     }
   }
@@ -98,7 +108,16 @@ public final class HybridRanks extends SqlShuttle {
     if (number == calls.size()) {
       calls.add(call);
     }
-    return new SqlIdentifier(List.of("$fused" + number, "$rank"), call.getParserPosition());
+    return new SqlIdentifier(
+        derived == null ? List.of("$fused" + number, "$rank") : List.of(HiddenColumns.HYBRID_RANK),
+        call.getParserPosition());
+  }
+
+  private void replaceFrom(SqlSelect select, SqlNode from, TableNames tables) {
+    List<String> columns = tables.columns(SelectBuilder.select(Trees.star()).from(from).build());
+    SqlNode ranked = new FusedRanks(calls.getFirst()).wholeRows(from, select.getWhere(), columns);
+    select.setFrom(as(ranked, alias(from).isEmpty() ? "$fused" : alias(from)));
+    select.setWhere(null);
   }
 
   private void join(SqlSelect select, TableNames tables) {
@@ -112,8 +131,10 @@ public final class HybridRanks extends SqlShuttle {
       if (from == null || joined == null || ranked == null || table == null) {
         throw StatementErrors.unsupported(
             call,
-            "HYBRID_RANK ranks the rows of one table that FROM names, and not on the optional side of an outer join",
-            "rank in a subquery and join that");
+            derived == null
+                ? "in a join, HYBRID_RANK ranks the rows of one table, and not on the optional side"
+                : "a view or a subquery can be ranked by only one HYBRID_RANK",
+            derived == null ? "put the join into a subquery, and rank that" : "rank its table");
       }
       List<SqlNode> keys = columns(alias(ranked), keyColumns(table));
       FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);

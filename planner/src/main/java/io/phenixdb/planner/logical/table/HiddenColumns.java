@@ -35,6 +35,9 @@ public final class HiddenColumns {
   /** NULL if the old or new row of a RETURNING clause does not exist. */
   public static final String PRESENT = "$row_present";
 
+  /** The value of {@code HYBRID_RANK}, beside the columns of the view or subquery that it ranks. */
+  public static final String HYBRID_RANK = "$hybrid_rank";
+
   /** The pseudo-columns, in the order in which they stand behind a table's own columns. */
   public static final List<String> PSEUDO_COLUMNS = List.of(ROW_ID, TIER, WRITTEN, LAST_READ);
 
@@ -68,7 +71,8 @@ public final class HiddenColumns {
 
   /** Whether a column name is one of them. */
   public static boolean isHidden(String name) {
-    return name.startsWith("$") && (name.equals(PRESENT) || NAMES.matcher(name).matches());
+    return name.startsWith("$")
+        && (name.equals(PRESENT) || name.equals(HYBRID_RANK) || NAMES.matcher(name).matches());
   }
 
   /** The hidden column that a name stands for if no other column has it; else null. */
