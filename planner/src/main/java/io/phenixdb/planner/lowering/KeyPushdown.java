@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
+import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.segment.ValueForms;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.storage.column.type.DataType;
@@ -23,6 +24,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -69,11 +71,7 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       return null;
     }
     if (AccessPath.of(rel) instanceof AccessPath path) {
-      Join join = semiJoin(rel, wanted);
-      return path.optTable().getRowCount() >= MIN_TABLE_ROWS
-              && TurnedJoin.lower(lowering, join) != null
-          ? join
-          : null;
+      return path.optTable().getRowCount() >= MIN_TABLE_ROWS ? ofTable(rel, wanted) : null;
     }
     return switch (rel) {
       case Filter _, OptimizerBarrier _ -> below(rel, 0, wanted);
@@ -94,6 +92,26 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       case SetOp operation -> branches(operation, wanted);
       default -> null;
     };
+  }
+
+  /** A lookup does not find NULL, so a key that may match it also reads all rows that have it. */
+  private @Nullable RelNode ofTable(RelNode table, List<Key> wanted) {
+    Join join = semiJoin(table, wanted);
+    if (TurnedJoin.lower(lowering, join) != null) {
+      return join;
+    }
+    for (Key key : wanted) {
+      if (key.nullSafe()
+          && ofTable(table, List.of(new Key(key.value(), key.wanted(), false)))
+              instanceof RelNode found) {
+        RexBuilder builder = table.getCluster().getRexBuilder();
+        RexNode isNull =
+            builder.makeCall(SqlStdOperatorTable.IS_NULL, builder.makeInputRef(table, key.field()));
+        return LogicalUnion.create(
+            List.of(found, SegmentScans.gather(Plans.filter(table, List.of(isNull)))), true);
+      }
+    }
+    return null;
   }
 
   /** A value without the conversions that do not change what it equals. */
