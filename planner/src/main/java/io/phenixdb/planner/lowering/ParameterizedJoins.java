@@ -119,6 +119,25 @@ final class ParameterizedJoins {
         name, outer, body, fallback, maxRows, lowering.notes(join));
   }
 
+  /** See {@link RelLowering#forOneRow}. */
+  PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
+    RelNode left = join.getLeft();
+    String name = "$outer" + ++names;
+    List<PlanColumn> columns = lowering.columns(left.getRowType());
+    PhysicalPlan row = lowering.lower(LoweredRel.workingTable(left, name, columns, 1));
+    PhysicalPlan both = laterals.apply(row, join, lowering::plan);
+    return new AdaptivePlan.ParameterizedJoin(
+        name,
+        RelLowering.converted(lowering.plan(left), columns),
+        ProjectionLowering.picked(
+            both,
+            IntStream.range(columns.size(), both.columns().size()).boxed().toList(),
+            fallback.columns()),
+        fallback,
+        1,
+        fallback.notes());
+  }
+
   /** No other index finds fewer rows than such lookups, so no other plan is tried. */
   private static boolean isByUniqueKey(PhysicalPlan lookups) {
     return lookups instanceof PhysicalPlan.Project columns

@@ -100,6 +100,11 @@ public final class RelLowering implements PlanLowering {
     return planning.apply(query, this);
   }
 
+  /** The right side of a lateral join if its left side has at most one row, or else a fallback. */
+  public PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
+    return joins.forOneRow(join, fallback);
+  }
+
   ParameterizedJoins joins() {
     return joins;
   }

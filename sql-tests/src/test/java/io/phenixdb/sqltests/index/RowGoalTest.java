@@ -2,6 +2,7 @@ package io.phenixdb.sqltests.index;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
@@ -130,6 +131,193 @@ class RowGoalTest {
     assertEquals(List.of("16000"), Sql.rows(connection, sql, null, null));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "round(CAST(1 - {d} AS NUMERIC) * 100, 2) DESC",
+        "floor({d} * 10)",
+        "greatest(0, 9 - {d}) DESC",
+        "greatest(least(9 - {d}, 8), 0) DESC",
+        "1 - power({d}, 2) / 2 DESC",
+        "ln(1 + {d})",
+        "1 / (1 + exp({d})) DESC",
+        "abs({d})"
+      })
+  void aMonotoneFunctionOfADistanceIsSearched(String key) throws SQLException {
+    assertReadsFew(withDistance(JOINED + " ORDER BY " + key + ", c.id LIMIT 5"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "abs({d} - 9)",
+        "power({d} - 9, 2)",
+        "1 / ({d} - 9.1) DESC",
+        "least({d}, kind)",
+        "round({d}, -kind)"
+      })
+  void anyOtherFunctionReadsAllRows(String key) throws SQLException {
+    assertEquals(
+        16_000,
+        Sql.rowsRead(
+            checked(withDistance("SELECT id FROM chunk ORDER BY " + key + ", id LIMIT 5"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"? * (1 - {d}) DESC", "{d} / ?", "{d} + ?", "1 / (? + {d}) DESC"})
+  void aWeightIsSearchedWhileItIsPositive(String key) throws SQLException {
+    String sql = withDistance("SELECT id FROM chunk ORDER BY " + key + ", id LIMIT 5");
+    assertReadsFew(sql, 0.7);
+    assertEquals(16_000, Sql.rowsRead(checked(sql, -7.1)));
+    assertEquals(16_000, Sql.rowsRead(checked(sql, (Object) null)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id FROM chunk WHERE {d} BETWEEN 0.1 AND 1.6 ORDER BY {d}, id",
+        "SELECT id FROM chunk WHERE round(CAST({d} AS NUMERIC), 8) <= 1.7 ORDER BY {d}, id",
+        "SELECT c.id FROM chunk c, chunk q WHERE q.id = 77 AND c.e <-> q.e < 2 ORDER BY c.e <-> q.e",
+        JOINED + ", (SELECT VECTOR '[3,4,5]' AS v) q WHERE e <-> v < 1.5 ORDER BY e <-> v",
+        "SELECT count(*) FROM chunk q, LATERAL (SELECT id FROM chunk WHERE e <-> q.e < 2 ORDER BY e <-> q.e LIMIT 30) n WHERE q.doc = 7",
+        "SELECT doc FROM chunk GROUP BY doc HAVING min({d}) < 1.5 ORDER BY min({d})",
+        "SELECT id FROM (SELECT DISTINCT ON (doc) id, 2 - {d} AS s FROM chunk ORDER BY doc, s DESC) b WHERE s > 0.5 ORDER BY s DESC"
+      })
+  void aThresholdEndsTheSearch(String query) throws SQLException {
+    assertFirstRunReadsFew(withDistance(query + " LIMIT 30"));
+  }
+
+  @Test
+  void theNearestChunkOfEveryDocumentTakesOnePass() throws SQLException {
+    String plan =
+        checked(
+            withDistance(
+                "SELECT max(r) FROM doc d, LATERAL (SELECT {d} AS r FROM chunk WHERE doc = d.id ORDER BY r LIMIT 1) n"));
+    assertEquals(20_000, Sql.rowsRead(plan), plan);
+  }
+
+  @Test
+  void aThresholdOfGroupsMayHaveItsOwnParameter() throws SQLException {
+    assertFirstRunReadsFew(
+        "SELECT doc FROM chunk GROUP BY doc HAVING min(e <-> ?) < 1.5 ORDER BY min(e <-> ?) LIMIT 30",
+        "[3,4,5]",
+        "[3,4,5]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT c.id FROM doc d LEFT JOIN chunk c ON c.doc = d.id ORDER BY {d}",
+        "SELECT c.id FROM chunk c RIGHT JOIN doc d ON c.doc = d.id ORDER BY 1 - {d} DESC NULLS LAST",
+        "SELECT d.name, count(c.id) FROM doc d LEFT JOIN chunk c ON c.doc = d.id GROUP BY d.id ORDER BY min({d})"
+      })
+  void theOptionalSideOfAJoinIsSearched(String query) throws SQLException {
+    assertReadsFew(withDistance(query + " LIMIT 5"));
+  }
+
+  @Test
+  void unmatchedRowsFollowTheLastDistance() throws SQLException {
+    assertEquals(
+        List.of("1000", "0", "1"),
+        Sql.rows(
+            connection,
+            withDistance(
+                "SELECT d.id FROM doc d LEFT JOIN chunk c ON c.doc = d.id AND c.id * 2 = 8000 ORDER BY {d}, d.id LIMIT 3")));
+  }
+
+  @Test
+  void manyRowsWithTheirOwnVectorsAreNotComparedWithAllOfTheirKind() throws SQLException {
+    String plan =
+        Sql.analyzed(
+            connection,
+            "SELECT count(*) FROM chunk q, LATERAL (SELECT id FROM chunk WHERE kind = q.kind ORDER BY e <-> q.e LIMIT 2) n WHERE q.id < 300");
+    assertTrue(plan.contains("VectorSearch") && !plan.contains("Window"), plan);
+  }
+
+  @Test
+  void aThresholdMayBeOptional() throws SQLException {
+    String sql =
+        withDistance(
+            "SELECT id FROM chunk WHERE CAST(? AS DOUBLE) IS NULL OR {d} < ? ORDER BY {d} LIMIT 30");
+    assertFirstRunReadsFew(sql, 1.8, 1.8);
+    assertEquals(30, Sql.rows(connection, sql, null, null).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT doc, count(*), min({d}) AS r, sum(kind) FROM chunk GROUP BY doc ORDER BY r",
+        "SELECT (array_agg(id ORDER BY {d}))[1] FROM chunk GROUP BY doc ORDER BY min({d})",
+        "SELECT d.name, avg({d}) FROM doc d JOIN chunk c ON c.doc = d.id GROUP BY d.id ORDER BY max(1 - {d}) DESC",
+        "SELECT c.id, count(d.id) FROM chunk c LEFT JOIN doc d ON d.id = c.doc GROUP BY c.id ORDER BY {d}"
+      })
+  void onlyTheWantedGroupsAreRead(String query) throws SQLException {
+    assertReadsFew(withDistance(query + " LIMIT 5"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT e FROM chunk WHERE id = 77",
+        "SELECT avg(e) FROM chunk WHERE doc = 7",
+        "SELECT e FROM chunk ORDER BY id LIMIT 1"
+      })
+  void theQueryVectorMayComeFromARow(String row) throws SQLException {
+    String sql = JOINED + ", (" + row + ") q (v) ORDER BY 1 - (e <-> v) DESC, c.id LIMIT 5";
+    assertReadsFew(sql);
+    Sql.execute(connection, "SET exact_search = on");
+    assertTrue(checked(sql).contains("because exact_search is on"));
+  }
+
+  @Test
+  void moreOrFewerQueryVectorsThanExpectedGiveTheSameRows() throws SQLException {
+    String sql =
+        JOINED
+            + ", chunk q WHERE q.doc = ? AND q.id * 0 = 0 AND q.kind * 0 = 0 ORDER BY c.e <-> q.e, c.id LIMIT 5";
+    assertTrue(checked(sql, 7).contains("fallback: "));
+    assertEquals(List.of(), Sql.rows(connection, sql, -1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WITH q AS (SELECT CAST(? AS VECTOR) AS v) SELECT id FROM chunk ORDER BY e <-> (SELECT v FROM q)",
+        "WITH q AS MATERIALIZED (SELECT CAST(? AS VECTOR) AS v) " + JOINED + ", q ORDER BY e <-> v",
+        JOINED + ", (VALUES (CAST(? AS VECTOR))) q (v) ORDER BY e <-> v",
+        JOINED + " ORDER BY e <-> COALESCE(CAST(? AS VECTOR), NULL)"
+      })
+  void theQueryVectorNeedsNoDimension(String query) throws SQLException {
+    assertReadsFew(query + " LIMIT 5", "[3,4,5]");
+    assertEquals(
+        "22000",
+        assertThrows(SQLException.class, () -> Sql.rows(connection, query + " LIMIT 5", "[3,4]"))
+            .getSQLState());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "meta #>> '{user}'",
+        "jsonb_extract_path_text(meta, 'user')",
+        "CAST(meta['user'] AS VARCHAR)",
+        "JSON_VALUE(meta, '$.user')"
+      })
+  void aJsonMemberNeedsNoScanInAnySpelling(String member) throws SQLException {
+    String sql = "SELECT id FROM chunk WHERE " + member + " = ?" + NEAREST;
+    checked(sql, "11");
+    assertFirstRunReadsFew(sql, "12");
+  }
+
+  @Test
+  void aHybridRankOfASubqueryEqualsThatOfItsTable() throws SQLException {
+    String sql =
+        withDistance(
+            "SELECT id, HYBRID_RANK(MATCH (body) AGAINST ('w7'), {d}, CANDIDATES => 20) AS s FROM %s ORDER BY s DESC, id");
+    String ofJoin = sql.formatted("(SELECT c.*, name FROM chunk c JOIN doc d ON d.id = c.doc) j");
+    assertReadsFew(ofJoin);
+    assertEquals(Sql.rows(connection, sql.formatted("chunk")), Sql.rows(connection, ofJoin));
+  }
+
   @Test
   void aVectorMayBePassedAsSeveralParameters() throws SQLException {
     String sql = "SELECT id FROM chunk WHERE e <-> ? < 1.5 ORDER BY e <-> ? LIMIT 50";
@@ -141,8 +329,7 @@ class RowGoalTest {
   void aNewValueOfAJsonMemberNeedsNoScan() throws SQLException {
     String sql = "SELECT id FROM chunk WHERE meta @> CAST(? AS JSONB)" + NEAREST;
     checked(sql, "{\"user\": 1}");
-    String plan = Sql.analyzed(connection, sql, "{\"user\": 2}");
-    assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
+    assertFirstRunReadsFew(sql, "{\"user\": 2}");
   }
 
   @Test
@@ -208,6 +395,17 @@ class RowGoalTest {
     String plan = checked(JOINED + NEAREST);
     assertTrue(plan.contains("because exact_search is on") && !plan.contains("VectorSearch"), plan);
     assertTrue(checked("SELECT id FROM chunk" + NEAREST).contains("accuracy 99"));
+  }
+
+  private static String withDistance(String sql) {
+    return sql.replace("{d}", "(e <-> '[3,4,5]')");
+  }
+
+  /** A later run could find the rows of its filter in the cache. */
+  private static void assertFirstRunReadsFew(String sql, Object... parameters) throws SQLException {
+    String plan = Sql.analyzed(connection, sql, parameters);
+    assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
+    checked(sql, parameters);
   }
 
   private static void assertReadsFew(String sql, Object... parameters) throws SQLException {

@@ -16,6 +16,7 @@ final class SearchQueries {
           "chunk c JOIN doc d ON d.id = c.doc AND d.id < {n}",
           "chunk c LEFT JOIN doc d ON d.id = c.doc AND d.tenant < {n}",
           "doc d LEFT JOIN chunk c ON d.id = c.doc AND c.kind < 3",
+          "chunk c RIGHT JOIN doc d ON d.id = c.doc AND c.id % 400 < {n}",
           "chunk c JOIN member m ON m.doc = c.doc",
           "chunk c JOIN (SELECT doc, count(*) AS n FROM member GROUP BY doc) m ON m.doc = c.doc AND m.n > 1",
           "chunk c JOIN doc d ON d.id = c.doc JOIN member m ON m.doc = d.id AND d.tenant > {n}");
@@ -32,6 +33,9 @@ final class SearchQueries {
           "c.meta @> '{\"k\": {n}, \"s\": \"x\"}'",
           "c.meta @@ '$.k == {n} || $.\"n\" < 9'",
           "c.meta->'s' IS NULL",
+          "c.meta #>> '{\"k\"}' = '{n}' AND JSON_VALUE(c.meta, '$.s') = 'x'",
+          "(c.meta['k'] = '{n}' OR c.meta #> '{0,k}' = '3')",
+          "NOT jsonb_exists_any(c.meta, ARRAY['k', 'z'])",
           "jsonb_path_exists(c.meta, '$ ? (@.k == {n})')",
           "EXISTS (SELECT 1 FROM doc x WHERE x.id = c.doc AND x.tenant = {n})",
           "NOT EXISTS (SELECT 1 FROM doc x WHERE x.id = c.doc AND x.tenant > {n})",
@@ -46,22 +50,42 @@ final class SearchQueries {
           "SELECT DISTINCT c.doc, {rank} AS r FROM {rows} ORDER BY r {order}, c.doc",
           "SELECT c.doc, {best}({rank}) AS r FROM {rows} GROUP BY c.doc ORDER BY r {order}, c.doc",
           "SELECT c.doc, {best}({rank}) AS r, count(*) FROM {rows} GROUP BY c.doc ORDER BY r {order}, c.doc",
+          "SELECT sum(c.id) AS s, {best}({rank}) AS r, NULLIF(c.doc, {n}) FROM {rows} GROUP BY c.kind % 2, 3 ORDER BY r {order}, s, 3",
+          "SELECT c.doc, {best}({rank}) AS r FROM {rows} GROUP BY c.doc HAVING {best}({rank}) {bound} ORDER BY r {order}, c.doc",
+          "SELECT c.id, count(*) AS n FROM {rows} GROUP BY c.id, {operands} ORDER BY {rank} {order}, c.id, n",
+          "SELECT * FROM (SELECT DISTINCT ON (c.doc) c.id, {rank} AS r FROM {rows} ORDER BY c.doc, r {order}, c.id) b WHERE r {bound} ORDER BY r {order}, id",
           "SELECT * FROM (SELECT DISTINCT ON (c.doc) c.doc, c.id, {rank} AS r FROM {rows} ORDER BY c.doc, r {order}, c.id) b ORDER BY r {order}, id",
           "SELECT id, n, r FROM (SELECT c.id, {rank} AS r, row_number() OVER (PARTITION BY c.doc ORDER BY {rank} {order}, c.id) AS n FROM {rows}) b WHERE n <= 2 ORDER BY r {order}, id, n",
           "SELECT id, n FROM (SELECT c.id, {rank} AS r, rank() OVER (ORDER BY {rank} {order}) AS n FROM {rows}) b ORDER BY r {order}, id",
           "SELECT c.id, {rank} AS r FROM {rows} UNION ALL SELECT -c.id, {rank} FROM {rows} ORDER BY r {order}, id");
 
+  /** Gives no row, one with or without a vector, or several. */
+  private static final String QUERY_ROW =
+      ", (SELECT e AS v FROM chunk WHERE doc = {n} AND id % {n} = 0 AND kind * 0 = 0) q";
+
   private record Ranking(String rank, boolean descending, List<String> conditions) {}
 
   private static final List<String> BOUNDS =
       List.of(
-          "TRUE", "TRUE", "c.e <-> {q} < {n}", "c.e <-> {q} > {n}", "1 - (c.e <-> {q}) >= -{n}");
+          "TRUE",
+          "TRUE",
+          "c.e <-> {q} < {n}",
+          "c.e <-> {q} > {n}",
+          "1 - (c.e <-> {q}) >= -{n}",
+          "c.e <-> {q} BETWEEN 1 AND {n}",
+          "round(c.e <-> {q}) <= {n}",
+          "least(c.e <-> {q}, 9) < {n}");
   private static final List<Ranking> RANKINGS =
       List.of(
           new Ranking("(c.e <-> {q})", false, BOUNDS),
           new Ranking("1 - (c.e <-> {q})", true, BOUNDS),
           new Ranking("1 / (1 + (c.e <-> {q}))", true, BOUNDS),
           new Ranking("CAST((c.e <-> {q}) / 2 AS INT)", false, BOUNDS),
+          new Ranking("round(CAST(9 - (c.e <-> {q}) AS NUMERIC) * 3, 1)", true, BOUNDS),
+          new Ranking("greatest(0, 9 - (c.e <-> {q}))", true, BOUNDS),
+          new Ranking("-least(9 - power(c.e <-> {q}, 2), 5)", false, BOUNDS),
+          new Ranking("-least(1 - (c.e <=> {q}), 1)", false, List.of("TRUE")),
+          new Ranking("(c.e <-> q.v)", false, List.of("TRUE", "c.e <-> q.v < {n}")),
           new Ranking("(c.e <=> {q})", false, List.of("TRUE", "1 - (c.e <=> {q}) > 0.99")),
           new Ranking("1 - (c.e <=> {q})", true, List.of("TRUE")),
           new Ranking("inner_product(c.e, {q})", true, List.of("TRUE")),
@@ -98,7 +122,7 @@ final class SearchQueries {
       script.append(
           """
           CREATE TABLE %1$s (id INT PRIMARY KEY, doc INT, kind INT, meta JSONB, body VARCHAR, e VECTOR(3)) %4$s;
-          INSERT INTO %1$s SELECT n, n / 4, n %% 23,
+          INSERT INTO %1$s SELECT n, CASE WHEN n %% 90 <> 11 THEN n / 4 END, n %% 23,
             CASE n %% 50 WHEN 0 THEN NULL WHEN 1 THEN '[{"k": 3}]'::jsonb
               ELSE jsonb_build_object('k', n %% 29, 's', 'x', 'n', n) END,
             'a' || n %% 31 || ' b' || n %% 97 || repeat(' pad', n %% 7),
@@ -147,12 +171,19 @@ final class SearchQueries {
                   case "rows" ->
                       filled(
                           pick(SOURCES)
+                              + (ranking.rank.contains("q.v") ? QUERY_ROW : "")
                               + " WHERE "
                               + pick(FILTERS)
                               + " AND "
                               + pick(ranking.conditions),
                           ranking);
                   case "rank" -> ranking.rank;
+                  case "operands" ->
+                      ranking.rank.contains("q.v")
+                          ? "c.e, q.v"
+                          : ranking.rank.contains("MATCH") ? ranking.rank : "c.e";
+                  case "bound" ->
+                      pick(List.of("< ", "> ", "* -1 > -", "BETWEEN 0 AND ")) + random.nextInt(9);
                   case "best" -> ranking.descending ? "max" : "min";
                   case "order" ->
                       (ranking.descending ? "DESC" : "ASC")

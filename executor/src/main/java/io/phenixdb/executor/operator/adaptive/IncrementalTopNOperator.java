@@ -100,6 +100,9 @@ public record IncrementalTopNOperator(
         }
         bound = run.earlier(bound);
       }
+      if (prefix.omitsNulls() && (bound == null || bound[0].isNull(0))) {
+        return null;
+      }
       MaterializedRows rows = round(runs, bound, wanted, context);
       long found = rows.size();
       if (found == wanted || bound == null) {

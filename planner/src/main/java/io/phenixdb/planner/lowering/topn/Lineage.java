@@ -45,15 +45,28 @@ record Lineage(int input, RexNode value) {
   }
 
   private static @Nullable Lineage ofJoin(Join join, RexNode given) {
-    RexNode value =
-        given.accept(
-            Rewrites.columns(
-                column -> Objects.requireNonNullElse(constant(join, column.getIndex()), column)));
+    RexNode value = withConstants(join, given);
     if (!join.getJoinType().generatesNullsOnLeft()
         && ofSide(join, 0, value) instanceof Lineage left) {
       return left;
     }
     return join.getJoinType().generatesNullsOnRight() ? null : ofSide(join, 1, value);
+  }
+
+  /** A plan whose inner joins have constants in their conditions instead of constant columns. */
+  static RelNode withConstantsInJoins(RelNode plan) {
+    return Rewrites.bottomUp(
+        plan,
+        rel ->
+            rel instanceof Join join
+                ? Plans.withCondition(join, condition -> withConstants(join, condition))
+                : rel);
+  }
+
+  private static RexNode withConstants(Join join, RexNode value) {
+    return value.accept(
+        Rewrites.columns(
+            column -> Objects.requireNonNullElse(constant(join, column.getIndex()), column)));
   }
 
   private static @Nullable Lineage ofSide(RelNode join, int side, RexNode value) {
@@ -134,7 +147,7 @@ record Lineage(int input, RexNode value) {
         wider, columns, plus(join.getRowType().getFieldNames(), "$" + (columns.size() - 1)));
   }
 
-  /** An expression over a union's output, over one of its inputs. */
+  /** An expression over the same columns of another operator, where more or fewer may be NULL. */
   static RexNode retyped(RexNode value, RelNode input) {
     return value.accept(Rewrites.substituted(Plans.columns(input)::get));
   }

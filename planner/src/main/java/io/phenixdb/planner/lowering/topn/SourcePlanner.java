@@ -34,10 +34,12 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -115,10 +117,31 @@ record SourcePlanner(
             rel.getCluster().getTypeFactory().createSqlType(SqlTypeName.BIGINT),
             Expression.Parameter.ROW_GOAL);
     return search() instanceof RankedRows search
-        ? lowering.lower(searched(search, values, names, goal))
+        ? lowering.lower(
+            upToThresholds(searched(search, values, names, goal), search.isApproximate()))
         : planning.apply(
             LogicalSort.create(
                 Plans.project(rel, values, names), RelCollations.of(collations), null, goal));
+  }
+
+  /**
+   * Ends a search where a filter above its groups rejects all further rows. NULL keys at the start
+   * stay, because they decide what the first row of their group is.
+   */
+  private RelNode upToThresholds(RelNode rows, boolean approximate) {
+    RexBuilder builder = rows.getCluster().getRexBuilder();
+    RexNode key = Plans.columns(rows).getLast();
+    RexNode isNull = builder.makeCall(SqlStdOperatorTable.IS_NULL, key);
+    return Plans.filter(
+        rows,
+        Rewrites.columns(_ -> key).apply(source.thresholds()).stream()
+            // The distance NaN comes last, but passes a threshold such as 1 - distance > 0.8.
+            .filter(threshold -> approximate || ((RexCall) threshold).getOperands().contains(key))
+            .map(threshold ->
+                order.getFirst().nullsFirst()
+                    ? builder.makeCall(SqlStdOperatorTable.OR, isNull, threshold)
+                    : threshold)
+            .toList());
   }
 
   /** The search gives the rank, so the vectors or texts are fetched only if they are selected. */
@@ -134,7 +157,9 @@ record SourcePlanner(
         search.first(
             read.clear(width).asList(),
             goal,
-            order.getFirst().nullsFirst() ? NullOrder.FIRST : NullOrder.LAST);
+            Objects.requireNonNull(rank()).unrankedFirst(order.getFirst().nullsFirst())
+                ? NullOrder.FIRST
+                : NullOrder.LAST);
     List<RexNode> columns = Plans.columns(rows);
     return Plans.project(
         rows, Rewrites.substituted(field -> columns.get(read.indexOf(field))).apply(ranked), names);

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering.topn;
 
+import static io.phenixdb.planner.lowering.topn.RoundPlanner.order;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
@@ -7,6 +8,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
+import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
@@ -17,9 +19,7 @@ import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.Batch;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollations;
@@ -36,7 +36,6 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Uncollect;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.logical.LogicalSort;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.schema.TransientTable;
 import org.jspecify.annotations.Nullable;
@@ -54,37 +53,23 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class TopNPlanner {
-  /** The first round must be so many times cheaper than the whole query. */
-  private static final double MIN_GAIN = 2;
-
-  /** Below this cost, an index search is used without comparing costs, as it is on one table. */
-  private static final double CHEAP_ROUND = 1_000_000;
-
   /** Below this cost, a limit without an order is left as it is. */
   private static final double CHEAP_QUERY = 100_000;
 
-  /** The nearest rows are taken to come in groups of this size, such as chunks of one document. */
-  private static final double ROWS_A_GROUP = 3;
-
-  /** Beyond this share of a table, ranking all rows is cheaper than a search. */
-  private static final double MAX_SEARCHED_SHARE = 0.05;
-
-  /** A join is trusted to multiply the first rows at most so many times. */
-  private static final double MAX_FANOUT = 10;
-
-  /** A prefix may always grow to this size. */
-  private static final double FEW_ROWS = 256;
+  private static final String KEPT_EXACT =
+      "exact: a vector index is not used, because exact_search is on";
 
   private final QueryOptimizer optimizer;
   private final RelLowering lowering;
   private final PlanCost costs;
-  private int sourceCount;
+  private final RoundPlanner rounds;
 
   /** A planner for one query. */
   public TopNPlanner(QueryOptimizer optimizer, RelLowering lowering) {
     this.optimizer = optimizer;
     this.lowering = lowering;
     this.costs = new PlanCost(lowering.context().statistics());
+    this.rounds = new RoundPlanner(lowering, this::lowered);
   }
 
   /** The physical plan of a normalized query. */
@@ -162,11 +147,11 @@ public final class TopNPlanner {
     for (int column = 0; column < rows.getRowType().getFieldCount(); column++) {
       Sort sort = LogicalSort.create(rows, RelCollations.of(column), limit.offset, limit.fetch);
       OrderTrace trace = new OrderTrace(rows, order(sort));
-      if (sources(trace, 1, order(sort)).stream().allMatch(SourcePlanner::hasIndex)) {
+      if (rounds.sources(trace, 1, order(sort)).stream().allMatch(SourcePlanner::hasIndex)) {
         PhysicalPlan whole =
             lowered(LogicalSort.create(rows, RelCollations.EMPTY, limit.offset, limit.fetch));
         PhysicalPlan first =
-            costs.of(whole) < CHEAP_QUERY ? null : ifCheaper(sort, trace, 1, whole);
+            costs.of(whole) < CHEAP_QUERY ? null : rounds.ifCheaper(sort, trace, 1, whole);
         return first == null || rows.equals(limit.getInput())
             ? first
             : lowering.lower(
@@ -186,9 +171,9 @@ public final class TopNPlanner {
 
   private @Nullable PhysicalPlan guarded(Sort sort) {
     SearchArguments arguments = new SearchArguments(sort.getCluster().getRexBuilder());
-    Sort unified = (Sort) arguments.unified(sort);
+    Sort unified = arguments.unified(sort);
     RexNode assumption = arguments.assumption();
-    if (assumption == null || isWithoutThreshold(sort)) {
+    if (assumption == null || (!arguments.hasWeights() && isWithoutThreshold(unified))) {
       return incremental(sort);
     }
     PhysicalPlan body = cheapest(unified);
@@ -200,7 +185,8 @@ public final class TopNPlanner {
   private static boolean isWithoutThreshold(Sort sort) {
     return sort.getInput() instanceof Project project
         && AccessPath.of(project.getInput()) instanceof AccessPath path
-        && path.conjuncts().stream().allMatch(conjunct -> Rank.ofThreshold(conjunct) == null);
+        && Threshold.conjuncts(path.filter(), sort.getCluster().getRexBuilder()).stream()
+            .allMatch(conjunct -> Rank.ofThreshold(conjunct) == null);
   }
 
   private PhysicalPlan cheapest(Sort sort) {
@@ -211,22 +197,45 @@ public final class TopNPlanner {
   private @Nullable PhysicalPlan incremental(Sort sort) {
     List<SortKey> order = order(sort);
     OrderTrace trace = new OrderTrace(sort.getInput(), order);
-    List<SourcePlanner> sources = sources(trace, 1, order);
-    SourcePlanner searched =
-        sources.stream().filter(source -> source.search() != null).findFirst().orElse(null);
-    boolean oneTable = trace.sources().getFirst().route().isEmpty();
-    if (searched == null) {
-      if (oneTable || sources.stream().noneMatch(SourcePlanner::hasIndex)) {
+    List<SourcePlanner> sources = rounds.sources(trace, 1, order);
+    if (sources.stream().anyMatch(source -> source.search() != null)) {
+      return searching(sort, trace);
+    }
+    if (trace.isOfOneTable() || sources.stream().noneMatch(SourcePlanner::hasIndex)) {
+      return restated(sort, trace);
+    }
+    return lowered(sort) instanceof PhysicalPlan.Sort whole
+        ? rounds.ifCheaper(sort, trace, trace.keyCount(), whole)
+        : null;
+  }
+
+  /** A search of an equivalent query, where the trace has ended above the tables. Else null. */
+  private @Nullable PhysicalPlan restated(Sort sort, OrderTrace trace) {
+    if (QueryRow.lateral(sort, trace) instanceof Correlate join) {
+      PhysicalPlan whole = lowered(sort);
+      boolean staysKnnJoin =
+          canSearch(whole) && (lowering.context().exactSearch() || !QueryRow.selectsRows(trace));
+      PhysicalPlan forRow = staysKnnJoin ? null : lowering.forOneRow(join, whole);
+      if (forRow == null || !canSearch(forRow)) {
         return null;
       }
-      return lowered(sort) instanceof PhysicalPlan.Sort whole
-          ? ifCheaper(sort, trace, trace.keyCount(), whole)
-          : null;
+      return lowering.context().exactSearch() ? keptExact(sort, whole) : forRow;
+    }
+    return searching(sort, trace.continued(ExtremeSplit::of).pastOuterJoins(optimizer::normalize));
+  }
+
+  /** Null if no search has the order of a sort, or if it is not worth it. */
+  private @Nullable PhysicalPlan searching(Sort sort, OrderTrace trace) {
+    List<SourcePlanner> sources = rounds.sources(trace, 1, order(sort));
+    SourcePlanner searched =
+        sources.stream().filter(source -> source.search() != null).findFirst().orElse(null);
+    if (searched == null) {
+      return null;
     }
     PhysicalPlan whole = lowered(sort);
     boolean searchesAlready =
         searches(whole, requireNonNull(searched.search()).unbounded().table());
-    if (searchesAlready && oneTable) {
+    if (searchesAlready && trace.isOfOneTable()) {
       return null;
     }
     if (!searchesAlready
@@ -234,19 +243,39 @@ public final class TopNPlanner {
         && sources.stream()
             .anyMatch(
                 source -> source.search() instanceof RankedRows search && search.isApproximate())) {
-      return whole instanceof PhysicalPlan.Sort all
-          ? new PhysicalPlan.Sort(
-              all.input(),
-              all.keys(),
-              all.limit(),
-              all.offset(),
-              all.columns(),
-              lowering.notes(sort, "exact: a vector index is not used, because exact_search is on"))
-          : null;
+      return keptExact(sort, whole);
     }
-    RelNode narrow =
-        new RankPushdown(requireNonNull(searched.rank()).call()).rewritten(sort.getInput());
-    return ifCheaper(sort, new OrderTrace(narrow, order), 1, whole);
+    RankPushdown pushdown = new RankPushdown(requireNonNull(searched.rank()).call());
+    return rounds.ifCheaper(
+        sort, trace.rewritten(rows -> pushdown.rewritten(withFiltersAtTables(rows))), 1, whole);
+  }
+
+  /**
+   * A join condition on the row of the query vector becomes a filter or a threshold of a search.
+   */
+  private RelNode withFiltersAtTables(RelNode rows) {
+    RelNode inlined = Lineage.withConstantsInJoins(rows);
+    return inlined.equals(rows) ? rows : optimizer.normalize(inlined);
+  }
+
+  /** The ordinary plan, with the reason for EXPLAIN. */
+  private @Nullable PhysicalPlan keptExact(Sort sort, PhysicalPlan whole) {
+    return whole instanceof PhysicalPlan.Sort all
+        ? new PhysicalPlan.Sort(
+            all.input(),
+            all.keys(),
+            all.limit(),
+            all.offset(),
+            all.columns(),
+            lowering.notes(sort, KEPT_EXACT))
+        : null;
+  }
+
+  /** Whether a plan searches an index, or would without {@code exact_search}. */
+  private static boolean canSearch(PhysicalPlan plan) {
+    return plan.notes().remarks().contains(KEPT_EXACT)
+        || (plan instanceof PhysicalPlan.FilteredSearch search && searches(plan, search.table()))
+        || plan.inputs().stream().anyMatch(TopNPlanner::canSearch);
   }
 
   private static boolean searches(PhysicalPlan plan, TableDefinition table) {
@@ -255,117 +284,5 @@ public final class TopNPlanner {
             && search.table().id() == table.id()
             && !(plan instanceof PhysicalPlan.VectorSearch vectors && vectors.index() == null))
         || (plan instanceof PhysicalPlan.Unary unary && searches(unary.input(), table));
-  }
-
-  private @Nullable PhysicalPlan ifCheaper(
-      Sort sort, OrderTrace trace, int keyCount, PhysicalPlan whole) {
-    List<SortKey> order = order(sort);
-    List<SourcePlanner> sources = sources(trace, keyCount, order);
-    List<AdaptivePlan.OrderedSource> planned = sources.stream().map(this::source).toList();
-    boolean searches = sources.stream().anyMatch(source -> source.search() != null);
-    double selectivity = selectivity(trace, searches);
-    double wanted = Math.max(1, count(sort.fetch) + count(sort.offset));
-    // A search that would need many rows is confined to its candidates instead.
-    double rows = Math.max(1, searches ? wanted * ROWS_A_GROUP : wanted / selectivity);
-    List<RelNode> prefixes = new ArrayList<>();
-    double roundCost = 0;
-    double wholeCost = costs.of(whole);
-    for (int i = 0; i < sources.size(); i++) {
-      OrderTrace.Source source = sources.get(i).source();
-      PhysicalPlan ordered = planned.get(i).rows();
-      prefixes.add(
-          LoweredRel.workingTable(
-              source.rel(),
-              planned.get(i).name(),
-              ordered.columns().subList(0, ordered.columns().size() - keyCount),
-              rows));
-      if (sources.get(i).search() instanceof RankedRows search) {
-        wholeCost += Plans.rows(source.rel()) * search.rankCost();
-      } else {
-        roundCost += sourceCost(ordered, rows);
-      }
-    }
-    PhysicalPlan body = lowered(trace.replaced(prefixes));
-    roundCost += costs.of(body);
-    double gain = wholeCost / roundCost;
-    if (gain < MIN_GAIN && !(searches && roundCost < CHEAP_ROUND)) {
-      return null;
-    }
-    long maxRows =
-        (long)
-            (searches
-                ? Math.max(
-                    Batch.TARGET_ROWS, Math.min(rows * gain, mostRows(trace) * MAX_SEARCHED_SHARE))
-                : Math.max(FEW_ROWS, rows * gain / MIN_GAIN));
-    return new AdaptivePlan.IncrementalTopN(
-        planned,
-        body,
-        order,
-        lowering.bigint(requireNonNull(sort.fetch)),
-        sort.offset == null ? null : lowering.bigint(sort.offset),
-        new AdaptivePlan.Prefix(
-            keyCount,
-            trace.groups() || keyCount < order.size(),
-            trace.rejectsNulls(),
-            selectivity,
-            maxRows),
-        whole,
-        lowering.notes(sort));
-  }
-
-  /** An ordered scan stops early, so the estimates of the operators above it do not count. */
-  private double sourceCost(PhysicalPlan source, double rows) {
-    PhysicalPlan leaf = source;
-    while (leaf instanceof PhysicalPlan.Unary unary) {
-      leaf = unary.input();
-    }
-    return leaf instanceof PhysicalPlan.IndexScan scan && scan.order() != null
-        ? costs.of(leaf) * Math.max(1, rows / PlanCost.UNKNOWN_LIMIT)
-        : costs.of(source);
-  }
-
-  private AdaptivePlan.OrderedSource source(SourcePlanner source) {
-    return new AdaptivePlan.OrderedSource(
-        "$first" + ++sourceCount, source.rows(), source.joins(costs));
-  }
-
-  private static double selectivity(OrderTrace trace, boolean searches) {
-    double joined =
-        trace.sources().stream()
-            .mapToDouble(source -> Plans.rows(source.joined()))
-            .max()
-            .orElseThrow();
-    double share = Math.min(joined / mostRows(trace), trace.groups() || searches ? 1 : MAX_FANOUT);
-    if (searches) {
-      return trace.groups() ? share / ROWS_A_GROUP : share;
-    }
-    // A prefix that is too short costs less than one that is too long.
-    return Math.sqrt(share);
-  }
-
-  private static double mostRows(OrderTrace trace) {
-    return trace.sources().stream()
-        .mapToDouble(source -> Plans.rows(source.rel()))
-        .max()
-        .orElseThrow();
-  }
-
-  private List<SourcePlanner> sources(OrderTrace trace, int keyCount, List<SortKey> order) {
-    return trace.sources().stream()
-        .map(source ->
-            new SourcePlanner(source, order.subList(0, keyCount), lowering, this::lowered))
-        .toList();
-  }
-
-  private static List<SortKey> order(Sort sort) {
-    return sort.getCollation().getFieldCollations().stream().map(RelLowering::sortKey).toList();
-  }
-
-  private static double count(@Nullable RexNode clause) {
-    return clause == null
-        ? 0
-        : clause instanceof RexLiteral literal && literal.getValue() instanceof Number number
-            ? number.doubleValue()
-            : PlanCost.UNKNOWN_LIMIT;
   }
 }

@@ -141,11 +141,12 @@ public final class QueryOptimizer {
     rel = Rules.apply(rel, JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
     // A search for each outer row is made for those alone that a condition leaves.
     rel = Rules.apply(rel, CoreRules.FILTER_CORRELATE);
-    rel = Rules.apply(rel, new NearestNeighborJoinRule(context));
+    rel = Rules.apply(rel, new NearestNeighborJoinRule(context, true));
     if (!Plans.has(rel, Correlate.class)) {
       return rel;
     }
     rel = context.rewrites() ? PerRowJoin.extracted(rel, lowering) : rel;
+    rel = Rules.apply(rel, new NearestNeighborJoinRule(context, false));
     rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
     rel = rel.accept(new DependentFunctions(builder));
     rel = rel.accept(new UnrelatedJoins()).accept(new OuterEqualities());

@@ -129,9 +129,16 @@ public sealed interface AdaptivePlan extends PhysicalPlan {
    * @param keyCount how many leading sort keys they are ordered by
    * @param needsTies whether rows with equal keys must be read all or not at all
    * @param rejectsNulls whether a NULL in the first key calls for the fallback
+   * @param omitsNulls whether the body lacks rows whose first key is NULL, so that only the
+   *     fallback can reach them
    * @param selectivity the estimated number of result rows for each row of a source
    * @param maxRows with a longer prefix, the fallback is cheaper
    */
   record Prefix(
-      int keyCount, boolean needsTies, boolean rejectsNulls, double selectivity, long maxRows) {}
+      int keyCount,
+      boolean needsTies,
+      boolean rejectsNulls,
+      boolean omitsNulls,
+      double selectivity,
+      long maxRows) {}
 }

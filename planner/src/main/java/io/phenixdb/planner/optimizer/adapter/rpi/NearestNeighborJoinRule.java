@@ -3,11 +3,16 @@ package io.phenixdb.planner.optimizer.adapter.rpi;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -17,12 +22,14 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +51,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NearestNeighborJoinRule extends RelOptRule {
   private final PlanningContext context;
+  private final boolean defers;
 
-  /** A rule that sees the indexes of the context's catalog. */
-  public NearestNeighborJoinRule(PlanningContext context) {
+  /**
+   * A rule that sees the indexes of the context's catalog.
+   *
+   * @param defers whether it leaves the joins alone whose condition a search for one row uses
+   *     better: as the key of an index, or as a threshold. A kNN join may scan the table for each
+   *     input row.
+   */
+  public NearestNeighborJoinRule(PlanningContext context, boolean defers) {
     super(operand(Correlate.class, any()), "NearestNeighborJoinRule");
     this.context = context;
+    this.defers = defers;
   }
 
   @Override
@@ -95,6 +110,7 @@ public final class NearestNeighborJoinRule extends RelOptRule {
     List<RexNode> columns = outputs(innerColumns, outer);
     if (distance == null
         || choice == null
+        || hasBetterPlan(scan, choice, leftWidth)
         || (outerJoin && !columns.stream().allMatch(column -> nullWithout(column, leftWidth)))) {
       return;
     }
@@ -116,6 +132,38 @@ public final class NearestNeighborJoinRule extends RelOptRule {
                 scan.condition(),
                 choice.remark()));
     call.transformTo(project(correlate, search, leftWidth, columns));
+  }
+
+  /** With one query vector for all rows, a decorrelated plan ranks each row of the table once. */
+  private boolean hasBetterPlan(Scan scan, SearchChoice choice, int leftWidth) {
+    if (scan.condition() == null || context.exactSearch()) {
+      return false;
+    }
+    return hasIndexedKey(scan, leftWidth)
+        ? defers || !RexUtil.containsInputRef(choice.query())
+        : defers
+            && RelOptUtil.conjunctions(scan.condition()).stream()
+                .anyMatch(conjunct -> Rank.ofThreshold(conjunct) != null);
+  }
+
+  /** Whether the condition equates an indexed column with a value of the input row. */
+  private boolean hasIndexedKey(Scan scan, int leftWidth) {
+    TableDefinition table = scan.path().table();
+    Set<Integer> leading = new HashSet<>();
+    table.keys().forEach(key -> leading.add(key.columns().getFirst()));
+    context
+        .catalog()
+        .lookupIndexesOf(table.id())
+        .forEach(index -> leading.add(index.columns().getFirst()));
+    return RelOptUtil.conjunctions(scan.condition()).stream()
+        .filter(conjunct ->
+            conjunct.isA(SqlKind.EQUALS)
+                && RelOptUtil.InputFinder.bits(conjunct).anyMatch(field -> field < leftWidth))
+        .flatMap(equality -> ((RexCall) equality).getOperands().stream())
+        .anyMatch(side ->
+            side instanceof RexInputRef column
+                && column.getIndex() >= leftWidth
+                && leading.contains(scan.path().columns().get(column.getIndex() - leftWidth)));
   }
 
   /** The right side's columns over (left, path) columns. */

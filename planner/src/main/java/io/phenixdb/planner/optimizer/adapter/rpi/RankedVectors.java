@@ -3,8 +3,10 @@ package io.phenixdb.planner.optimizer.adapter.rpi;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.adapter.search.Monotone;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
+import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -82,7 +85,9 @@ public record RankedVectors(
    */
   private static boolean follows(Rank rank, VectorIndexDefinition index, int accuracyPercent) {
     boolean mayBeNaN = index.distance() == Distance.COSINE || index.distance() == Distance.ANGULAR;
-    return rank.ascending() || !mayBeNaN || isApproximate(index, accuracyPercent);
+    return (rank.ascending() && rank.ofNull() == Monotone.OfNull.NULL)
+        || !mayBeNaN
+        || isApproximate(index, accuracyPercent);
   }
 
   private static boolean isApproximate(VectorIndexDefinition index, int accuracyPercent) {
@@ -97,7 +102,7 @@ public record RankedVectors(
   /** The conjuncts of the path that are thresholds of this rank. */
   List<RexNode> thresholds() {
     RexNode rank = path.onFields(call);
-    return path.conjuncts().stream()
+    return conjuncts().stream()
         .filter(conjunct ->
             Rank.ofThreshold(conjunct) instanceof Rank bounded
                 && bounded.call().equals(rank)
@@ -113,7 +118,13 @@ public record RankedVectors(
 
   @Override
   public AccessPath unbounded() {
-    return path.without(thresholds(), cluster.getRexBuilder());
+    RexBuilder builder = cluster.getRexBuilder();
+    return path.withFilter(RexUtil.composeConjunction(builder, conjuncts()))
+        .without(thresholds(), builder);
+  }
+
+  private List<RexNode> conjuncts() {
+    return Threshold.conjuncts(path.filter(), cluster.getRexBuilder());
   }
 
   @Override

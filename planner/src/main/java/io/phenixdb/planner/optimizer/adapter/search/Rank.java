@@ -3,25 +3,23 @@ package io.phenixdb.planner.optimizer.adapter.search;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
-import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A distance or a text score, as a part of an expression that is monotone in it.
  *
  * @param ascending whether the best rows have the least values of that expression
+ * @param ofNull what that expression gives for a row without a rank
  */
-public record Rank(RexCall call, boolean ascending) {
+public record Rank(RexCall call, boolean ascending, Monotone.OfNull ofNull) {
 
   /** The rank in an expression, or null. */
   public static @Nullable Rank of(RexNode expression) {
     return Monotone.find(expression, Rank::isCall)
-            instanceof Monotone(RexCall call, boolean increasing)
-        ? new Rank(call, increasing == isDistance(call))
+            instanceof Monotone(RexCall call, boolean increasing, Monotone.OfNull ofNull)
+        ? new Rank(call, increasing == isDistance(call), ofNull)
         : null;
   }
 
@@ -32,7 +30,8 @@ public record Rank(RexCall call, boolean ascending) {
         || BuiltinOperator.functionOf(node) == SearchFunction.MATCH_SCORE;
   }
 
-  private static boolean isDistance(RexNode node) {
+  /** Whether an expression is the distance of two vectors. */
+  public static boolean isDistance(RexNode node) {
     return BuiltinOperator.functionOf(node) instanceof VectorFunction function
         && function.distance() != null;
   }
@@ -41,21 +40,18 @@ public record Rank(RexCall call, boolean ascending) {
    * The rank of a threshold: a condition that holds for the best rows up to some point. Else null.
    */
   public static @Nullable Rank ofThreshold(RexNode condition) {
-    boolean less = condition.isA(SqlKind.LESS_THAN) || condition.isA(SqlKind.LESS_THAN_OR_EQUAL);
-    if (!less
-        && !condition.isA(SqlKind.GREATER_THAN)
-        && !condition.isA(SqlKind.GREATER_THAN_OR_EQUAL)) {
-      return null;
-    }
-    List<RexNode> sides = ((RexCall) condition).getOperands();
-    for (int side = 0; side < 2; side++) {
-      boolean upperBound = less == (side == 0);
-      if (RexUtil.isConstant(sides.get(1 - side))
-          && of(sides.get(side)) instanceof Rank rank
-          && rank.ascending == upperBound) {
-        return rank;
-      }
-    }
-    return null;
+    return Threshold.of(condition, Rank::isCall) instanceof Threshold(RexCall call, boolean upper)
+            && upper == isDistance(call)
+        ? of(Threshold.variableSide((RexCall) condition))
+        : null;
+  }
+
+  /** Whether the rows without a rank come first when the best rows do. */
+  public boolean unrankedFirst(boolean nullsFirst) {
+    return switch (ofNull) {
+      case NULL -> nullsFirst;
+      case LOWEST -> ascending;
+      case HIGHEST -> !ascending;
+    };
   }
 }
