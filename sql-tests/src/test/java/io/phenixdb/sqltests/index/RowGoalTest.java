@@ -260,7 +260,7 @@ class RowGoalTest {
       strings = {
         "SELECT e FROM chunk WHERE id = 77",
         "SELECT avg(e) FROM chunk WHERE doc = 7",
-        "SELECT e FROM chunk ORDER BY id LIMIT 1"
+        "SELECT CAST(e AS VECTOR) FROM chunk ORDER BY id LIMIT 1"
       })
   void theQueryVectorMayComeFromARow(String row) throws SQLException {
     String sql = JOINED + ", (" + row + ") q (v) ORDER BY 1 - (e <-> v) DESC, c.id LIMIT 5";

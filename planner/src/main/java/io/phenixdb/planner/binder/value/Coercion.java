@@ -65,11 +65,6 @@ public final class Coercion {
     return context.get().followsDateStyle();
   }
 
-  /** See {@link PlanningContext#exactSearch}. */
-  boolean exactSearch() {
-    return context.get().exactSearch();
-  }
-
   /** Makes the expressions. */
   public Expressions make() {
     return make;

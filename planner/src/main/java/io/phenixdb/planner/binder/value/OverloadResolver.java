@@ -5,7 +5,6 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 import io.phenixdb.parser.vector.VectorLiterals;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
-import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -179,7 +177,10 @@ public final class OverloadResolver {
             element != null && (parameter.equals(Parameters.ELEMENT) || given.component() != null);
         cost = fits ? new Cost(0, 0, 1) : null;
       } else if (parameter.equals(Parameters.ANY_VECTOR)
-          && takesDimension(arguments.get(i), overload, arguments)) {
+          && given.is(ExtendedKind.VECTOR)
+          && RexUtil.isConstant(arguments.get(i))
+          && arguments.stream().anyMatch(other -> TypeMapping.isVector(other.getType()))) {
+        // It takes the dimension of the other vector, whose index may then serve.
         cost = Cost.EXACT;
       } else {
         cost = cost(given, parameter);
@@ -190,25 +191,6 @@ public final class OverloadResolver {
       total = total.plus(cost);
     }
     return total;
-  }
-
-  /** Whether a vector without a dimension takes that of the other, whose index may then serve. */
-  private boolean takesDimension(RexNode vector, Overload<?> overload, List<RexNode> arguments) {
-    DataType type = typeOf(vector);
-    Stream<RexNode> others =
-        arguments.stream().filter(other -> TypeMapping.isVector(other.getType()));
-    if (type.is(ExtendedKind.VECTOR) && RexUtil.isConstant(vector)) {
-      return others.findAny().isPresent();
-    }
-    VectorElement element =
-        type.is(ExtendedKind.VECTOR)
-            ? VectorElement.FLOAT32
-            : type.is(ExtendedKind.HALFVEC) ? VectorElement.FLOAT16 : null;
-    return overload.function() instanceof VectorFunction function
-        && function.distance() != null
-        && !coercion.exactSearch()
-        && others.anyMatch(
-            other -> typeOf(other).element() == element && !RexUtil.isConstant(other));
   }
 
   /** A string prefers to be text, then the preferred type of another category. */

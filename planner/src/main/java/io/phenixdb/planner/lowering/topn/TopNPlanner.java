@@ -2,6 +2,7 @@ package io.phenixdb.planner.lowering.topn;
 
 import static io.phenixdb.planner.lowering.topn.RoundPlanner.order;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElseGet;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.Plans;
@@ -97,7 +98,7 @@ public final class TopNPlanner {
     RelNode rel = inputs.equals(given.getInputs()) ? given : Plans.replaced(given, inputs);
     PhysicalPlan plan =
         rel instanceof Sort sort && sort.fetch != null && canRepeat(sort)
-            ? sort.getCollation().getKeys().isEmpty() ? inAnyOrder(sort) : guarded(sort)
+            ? sort.getCollation().getKeys().isEmpty() ? inAnyOrder(sort) : inOrder(sort)
             : null;
     return plan == null ? rel : new LoweredRel(rel, plan, plan.notes().estimatedRows());
   }
@@ -167,6 +168,18 @@ public final class TopNPlanner {
         || rel instanceof Aggregate
         || rel instanceof PerRowJoin
         || (rel instanceof Filter filter && isBlocking(filter.getInput()));
+  }
+
+  private @Nullable PhysicalPlan inOrder(Sort sort) {
+    Sort completed = QueryDimensions.completed(sort);
+    if (!completed.equals(sort)) {
+      PhysicalPlan whole = lowered(sort);
+      PhysicalPlan plan = requireNonNullElseGet(guarded(completed), () -> lowered(completed));
+      if (canSearch(plan) && !canSearch(whole)) {
+        return lowering.context().exactSearch() ? keptExact(sort, whole) : plan;
+      }
+    }
+    return guarded(sort);
   }
 
   private @Nullable PhysicalPlan guarded(Sort sort) {
