@@ -367,15 +367,15 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   @Override
-  public void collectEntries(LookupIndex index, Batch keyRows, int row, RowIdSet rows) {
+  public void collectEntries(LookupIndex index, Batch keyRows, RowIdSet rows) {
     if (index instanceof EdgeEnd || own() != null) {
-      TableReader.super.collectEntries(index, keyRows, row, rows);
+      TableReader.super.collectEntries(index, keyRows, rows);
       return;
     }
     transaction.checkActive();
     transaction.snapshot().requireReadable(table);
     if (committedIndex(probe(index)) instanceof KeyIndex committed) {
-      committed.forEach(columns(keyRows), row, encoder, rows::add);
+      committed.forEachOfAll(columns(keyRows), keyRows.size(), encoder, rows::add);
     }
   }
 

@@ -129,15 +129,18 @@ public final class RowFinder {
     TableReader table = context.transaction().read(entries.table);
     ColumnVector[] columns =
         entries.keys.stream().map(key -> key.evaluate(input, context)).toArray(ColumnVector[]::new);
-    Batch keys = Batch.of(input.size(), columns);
+    int[] complete = new int[input.size()];
+    int count = 0;
     for (int row = 0; row < input.size(); row++) {
       boolean hasNull = false;
       for (ColumnVector column : columns) {
         hasNull |= column.isNull(row);
       }
       if (!hasNull) {
-        table.collectEntries(entries.index, keys, row, rows);
+        complete[count++] = row;
       }
     }
+    table.collectEntries(
+        entries.index, Batch.of(input.size(), columns).select(complete, count), rows);
   }
 }

@@ -59,11 +59,13 @@ public interface TableReader {
   long[] lookupAll(LookupIndex index, Batch keys, int row);
 
   /**
-   * Adds the rows of {@link #lookupAll} to a set. It may also add row versions that are not
-   * visible, which saves a cache miss for each row.
+   * Adds the rows of {@link #lookupAll} for each of some keys, which have no NULL, to a set. It may
+   * also add row versions that are not visible, which saves a cache miss for each row.
    */
-  default void collectEntries(LookupIndex index, Batch keys, int row, RowIdSet rows) {
-    Arrays.stream(lookupAll(index, keys, row)).forEach(rows::add);
+  default void collectEntries(LookupIndex index, Batch keys, RowIdSet rows) {
+    for (int row = 0; row < keys.size(); row++) {
+      Arrays.stream(lookupAll(index, keys, row)).forEach(rows::add);
+    }
   }
 
   /**

@@ -68,6 +68,13 @@ final class EncodedKey {
     return buffer;
   }
 
+  /** The same key with bytes of its own. */
+  EncodedKey copy() {
+    EncodedKey copy = new EncodedKey();
+    copy.set(head, from == to ? NO_BYTES : Arrays.copyOfRange(rest, from, to), 0, to - from);
+    return copy;
+  }
+
   int restLength() {
     return to - from;
   }

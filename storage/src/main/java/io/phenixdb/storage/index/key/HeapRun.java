@@ -97,6 +97,13 @@ final class HeapRun extends KeyRun {
   }
 
   @Override
+  long[] entriesBefore(long[] wanted) {
+    long[] positions = new long[wanted.length];
+    advanceAll(positions, wanted, heads.length);
+    return positions;
+  }
+
+  @Override
   long find(KeyEncoder prefix, boolean wholeKey, LongPredicate accepts) {
     RunDirectory hashed = directory;
     if (hashed == null || !wholeKey) {

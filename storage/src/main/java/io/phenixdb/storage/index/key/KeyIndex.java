@@ -96,6 +96,24 @@ public final class KeyIndex {
     }
   }
 
+  /** Like {@link #forEach} for each row of {@code keys}, in any order. */
+  public void forEachOfAll(
+      ColumnVector[] keys, int rows, KeyEncoder encoder, LongConsumer consumer) {
+    if (hash != null && keys.length == types.size()) {
+      for (int row = 0; row < rows; row++) {
+        forEach(keys, row, encoder, consumer);
+      }
+      return;
+    }
+    BatchLookup lookup = new BatchLookup(ordered.runs(), consumer);
+    for (int row = 0; row < rows; row++) {
+      if (encoder.encode(types, keys, row)) {
+        lookup.add(encoder);
+      }
+    }
+    lookup.flush();
+  }
+
   /** Like {@link #forEach}, but only among the rows that are sorted already. Needs no snapshot. */
   public void forEachSorted(
       ColumnVector[] key, int row, KeyEncoder encoder, LongConsumer consumer) {

@@ -39,6 +39,25 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
   /** The first entry whose key is not less than the target, or {@link #entries}. */
   abstract long seek(EncodedKey target, EncodedKey scratch);
 
+  /** For each of some heads, the last entry with a smaller one, or 0. The run must not be empty. */
+  abstract long[] entriesBefore(long[] heads);
+
+  /**
+   * Moves each position to the last of the next {@code span} entries that has a smaller head. The
+   * binary searches are interleaved, so that their cache misses overlap.
+   */
+  final void advanceAll(long[] positions, long[] heads, long span) {
+    long last = entries() - 1;
+    for (long length = span; length > 1; length -= length / 2) {
+      for (int i = 0; i < positions.length; i++) {
+        long middle = Math.min(last, positions[i] + length / 2);
+        long head = head(middle);
+        long isLess = (~head & heads[i] | ~(head ^ heads[i]) & head - heads[i]) >> 63; // Unsigned.
+        positions[i] += middle - positions[i] & isLess;
+      }
+    }
+  }
+
   /** Whether {@link #hashKeys} would pay, because whole keys are looked up often. */
   boolean wantsHashing() {
     return false;

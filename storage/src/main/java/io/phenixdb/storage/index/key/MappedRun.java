@@ -172,6 +172,16 @@ public final class MappedRun extends KeyRun {
     return search(from + less * PROBE_ENTRIES, end, target, scratch);
   }
 
+  @Override
+  long[] entriesBefore(long[] heads) {
+    long[] positions = fences.entriesBefore(heads);
+    for (int i = 0; i < positions.length; i++) {
+      positions[i] = Math.min(entries - 1, positions[i] * PAGE_ENTRIES);
+    }
+    advanceAll(positions, heads, PAGE_ENTRIES);
+    return positions;
+  }
+
   long fileBytes() {
     return file.byteSize();
   }

@@ -10,6 +10,7 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -50,7 +51,29 @@ class KeyIndexTest {
       boolean unused = rows.index.sweep();
       long low = random.nextLong(-20_000, 20_000);
       compare(rows, model, low, low + random.nextInt(300), random.nextBoolean());
+      compareBatch(rows, model, new Random(step));
     }
+  }
+
+  private static void compareBatch(
+      ListedRows rows, TreeMap<Long, List<Long>> model, Random random) {
+    List<Long> keys = new ArrayList<>(List.of(model.firstKey(), model.lastKey()));
+    random.longs(random.nextInt(3_000), -21_000, 21_000).forEach(keys::add);
+    if (random.nextBoolean()) {
+      Collections.sort(keys);
+    }
+    List<Long> expected = new ArrayList<>();
+    keys.forEach(key -> expected.addAll(model.getOrDefault(key, List.of())));
+    keys.add(random.nextInt(keys.size()), null);
+
+    List<Long> found = new ArrayList<>();
+    rows.index.forEachOfAll(rows.keys(keys), keys.size(), new KeyEncoder(), found::add);
+
+    for (List<Long> rowIds : List.of(expected, found)) {
+      rowIds.removeIf(rows::isDead);
+      Collections.sort(rowIds);
+    }
+    assertEquals(expected, found);
   }
 
   private static void compare(

@@ -31,13 +31,19 @@ final class ListedRows implements IndexedRows {
 
   /** The key of a number. Texts have a long common prefix, and sort as their numbers do. */
   ColumnVector[] key(@Nullable Long value) {
+    return keys(Collections.singletonList(value));
+  }
+
+  ColumnVector[] keys(List<@Nullable Long> numbers) {
     ColumnBuilder builder = new ColumnBuilder(type);
-    if (value == null) {
-      builder.appendNull();
-    } else if (type.isCharacter()) {
-      builder.appendString("a common prefix " + (value + 5_000_000_000L));
-    } else {
-      builder.appendLong(value);
+    for (Long value : numbers) {
+      if (value == null) {
+        builder.appendNull();
+      } else if (type.isCharacter()) {
+        builder.appendString("a common prefix " + (value + 5_000_000_000L));
+      } else {
+        builder.appendLong(value);
+      }
     }
     return new ColumnVector[] {builder.build()};
   }
