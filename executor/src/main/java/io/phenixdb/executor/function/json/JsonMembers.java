@@ -5,20 +5,12 @@ import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which top-level members of a document a function reads, and removes the others. */
 public final class JsonMembers {
-  /** A string, a variable, a member of the root that is no method call, or any other root. */
-  private static final Pattern PATH_TOKEN =
-      Pattern.compile(
-          "\"(?:[^\"\\\\]|\\\\.)*+\"|\\$\\w+|\\$\\.(?:\"(?<quoted>[^\"\\\\]*)\"|(?<plain>\\w++)(?=$|[ .\\[)=!<>?])(?! *\\())|(?<root>\\$)");
-
   private static final Set<ScalarFunction> BY_NAME =
       Set.of(
           JsonFunction.JSON_FIELD,
@@ -68,14 +60,11 @@ public final class JsonMembers {
     if (BY_NAME.contains(function) || BY_STEPS.contains(function)) {
       names.add(argument);
     } else if (BY_PATH.contains(function)) {
-      for (Matcher token = PATH_TOKEN.matcher(argument); token.find(); ) {
-        if (token.group("root") != null) {
-          return false;
-        }
-        Stream.of(token.group("quoted"), token.group("plain"))
-            .filter(Objects::nonNull)
-            .forEach(names::add);
+      List<String> members = PathParser.rootMembers(argument);
+      if (members == null) {
+        return false;
       }
+      names.addAll(members);
     } else if (JsonItem.of(argument) instanceof JsonItem contained && contained.isObject()) {
       JsonPath.members(contained.document(), contained.start(), (name, _) -> names.add(name));
     }

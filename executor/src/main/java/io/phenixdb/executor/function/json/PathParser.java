@@ -36,6 +36,12 @@ final class PathParser {
   private final JsonText reader;
   private int at;
   private int depth;
+  private int openFilters;
+
+  /** How often the path refers to the whole document, and the members that follow at once. */
+  private int roots;
+
+  private final List<String> rootMembers = new ArrayList<>();
 
   private PathParser(String text) {
     this.text = text;
@@ -43,15 +49,29 @@ final class PathParser {
   }
 
   static JsonPath parse(String text) {
+    return new PathParser(text).path();
+  }
+
+  /** The top-level members that a path reads; null if it may read others too, or is invalid. */
+  static @Nullable List<String> rootMembers(String text) {
     PathParser parser = new PathParser(text);
-    boolean strict = parser.takeWord("strict");
-    if (!strict) {
-      parser.takeWord("lax");
+    try {
+      var _ = parser.path();
+    } catch (DatabaseException invalid) {
+      return null; // Its evaluation reports the error.
     }
-    PathExpression expression = parser.either();
-    parser.skipBlanks();
-    if (parser.at < text.length()) {
-      throw parser.unexpected();
+    return parser.rootMembers.size() == parser.roots ? parser.rootMembers : null;
+  }
+
+  private JsonPath path() {
+    boolean strict = takeWord("strict");
+    if (!strict) {
+      takeWord("lax");
+    }
+    PathExpression expression = either();
+    skipBlanks();
+    if (at < text.length()) {
+      throw unexpected();
     }
     return new JsonPath(expression, strict);
   }
@@ -153,11 +173,16 @@ final class PathParser {
     while (true) {
       if (take(".")) {
         path = member(path);
+        if (path instanceof PathExpression.Member(PathExpression.Root _, String name)) {
+          rootMembers.add(name);
+        }
       } else if (take("[")) {
         path = elements(path);
       } else if (take("?")) {
         require("(");
+        openFilters++;
         path = new PathExpression.Filter(path, condition(either()));
+        openFilters--;
         require(")");
       } else {
         return path;
@@ -254,10 +279,12 @@ final class PathParser {
       case '$' -> {
         at++;
         String name = text.startsWith("\"", at) ? quoted() : word();
+        roots += name.isEmpty() ? 1 : 0;
         return name.isEmpty() ? new PathExpression.Root() : new PathExpression.Variable(name);
       }
       case '@' -> {
         at++;
+        roots += openFilters == 0 ? 1 : 0;
         return new PathExpression.Current();
       }
       case '"' -> {
