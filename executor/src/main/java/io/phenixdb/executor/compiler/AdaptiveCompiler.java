@@ -64,6 +64,6 @@ record AdaptiveCompiler(PlanCompiler plans, ExpressionCompiler expressions) {
             joins.candidates(), joins.candidatesCost(), plans::operator, expressions::compile),
         joins.probe() instanceof PhysicalPlan probe ? plans.operator(probe) : null,
         new FilterSelectivity(),
-        plans.first(joins));
+        plans.group(joins));
   }
 }

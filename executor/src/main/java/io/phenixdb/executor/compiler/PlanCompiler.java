@@ -15,6 +15,7 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.UnionAllOperator;
+import io.phenixdb.executor.operator.adaptive.SearchJoins;
 import io.phenixdb.executor.operator.aggregate.AggregateOperator;
 import io.phenixdb.executor.operator.aggregate.RecursiveUnionOperator;
 import io.phenixdb.executor.operator.aggregate.SetOperationOperator;
@@ -87,6 +88,8 @@ public final class PlanCompiler implements PlanRunner {
 
   /** The repeated parts of the statement that is compiled; null outside of one. */
   private final @Nullable RepeatedParts repeated;
+
+  private final Map<AdaptivePlan.Joins, SearchJoins.Group> searchGroups = new IdentityHashMap<>();
 
   private final RecentFilters recentFilters;
   private final ForeignServers foreignServers;
@@ -463,8 +466,10 @@ public final class PlanCompiler implements PlanRunner {
   }
 
   /** See {@link RepeatedParts#first(AdaptivePlan.Joins)}. */
-  AdaptivePlan.@Nullable Joins first(AdaptivePlan.Joins joins) {
-    return repeated == null ? null : repeated.first(joins);
+  SearchJoins.@Nullable Group group(AdaptivePlan.Joins joins) {
+    return repeated != null && repeated.first(joins) instanceof AdaptivePlan.Joins first
+        ? searchGroups.computeIfAbsent(first, _ -> new SearchJoins.Group())
+        : null;
   }
 
   private SearchFilter filter(PhysicalPlan.FilteredSearch search) {

@@ -319,6 +319,40 @@ class RowGoalTest {
   }
 
   @Test
+  void theRankingsOfAHybridRankShareTheCandidatesOfEachExecution() throws SQLException {
+    String sql =
+        withDistance(
+            "SELECT id, HYBRID_RANK(MATCH (body) AGAINST ('pad'), {d}) AS s FROM chunk WHERE %s ORDER BY s DESC, id");
+    String joined = sql.formatted("doc IN (SELECT id FROM doc WHERE tenant = ?)");
+    for (int tenant : new int[] {3, 4, 900, 3}) {
+      assertEquals(
+          Sql.rows(connection, sql.formatted("doc % 500 = ?"), tenant),
+          Sql.rows(connection, joined, tenant));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "$.keyvalue().value",
+        "$.keyvalue \t().value",
+        "$ .n",
+        "($).n",
+        "$.*",
+        "$[0].n",
+        "$.\"n\"",
+        "$ ? (@.n > $.user).n"
+      })
+  void aFilterSeesAllMembersThatItsJsonPathReads(String path) throws SQLException {
+    String sql = "SELECT id FROM chunk WHERE jsonb_path_exists(meta, '%s ? (@ == 15000)')";
+    for (int run = 0; run < 3; run++) {
+      assertEquals(
+          Sql.rows(connection, "SELECT 15000"),
+          Sql.rows(connection, sql.formatted(path) + NEAREST));
+    }
+  }
+
+  @Test
   void aVectorMayBePassedAsSeveralParameters() throws SQLException {
     String sql = "SELECT id FROM chunk WHERE e <-> ? < 1.5 ORDER BY e <-> ? LIMIT 50";
     assertReadsFew(sql, "[3,4,5]", "[3,4,5]");

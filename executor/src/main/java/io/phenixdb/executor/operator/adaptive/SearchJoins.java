@@ -28,14 +28,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param probe the compiled {@link AdaptivePlan.Joins#probe}
  * @param share of the rows that passed last
- * @param sharedAs the key under which searches of one statement share their candidates, or null
+ * @param group the searches of the statement that have the same candidates, or null
  */
 public record SearchJoins(
     AdaptivePlan.Joins plan,
     RowFinder finder,
     @Nullable Operator probe,
     FilterSelectivity share,
-    @Nullable Object sharedAs) {
+    @Nullable Group group) {
+
+  /** Searches that share their candidates within an execution, as those of a hybrid rank do. */
+  public static final class Group {
+    /** The finder of the search that needed the candidates when it last ran, or null. */
+    private final AtomicReference<@Nullable RowFinder> neededBy = new AtomicReference<>();
+  }
+
+  /**
+   * Begins a run, and returns whether another search is expected to find the candidates. They then
+   * cost this one nothing.
+   */
+  boolean begin() {
+    return group != null
+        && !group.neededBy.compareAndSet(finder, null)
+        && group.neededBy.get() != null;
+  }
+
   /** Whether probing with so many rows costs less than finding all candidates. */
   boolean canProbe(double rows, ExecutionContext context) {
     return probe != null
@@ -44,6 +61,13 @@ public record SearchJoins(
 
   RowGoal.Joins open(ExecutionContext context) {
     return new Run(context);
+  }
+
+  /** As {@link #open}, with the candidates that another search needs. */
+  RowGoal.Joins openShared(ExecutionContext context) {
+    Run run = new Run(context);
+    var _ = run.candidates();
+    return run;
   }
 
   private final class Run implements RowGoal.Joins {
@@ -59,7 +83,7 @@ public record SearchJoins(
     Run(ExecutionContext context) {
       this.context = context;
       this.candidates =
-          sharedAs == null ? new AtomicReference<>() : context.once(sharedAs, AtomicReference::new);
+          group == null ? new AtomicReference<>() : context.once(group, AtomicReference::new);
       this.table = context.transaction().read(plan.table());
     }
 
@@ -121,6 +145,9 @@ public record SearchJoins(
     public RowIdSet candidates() {
       RowIdSet rows = candidates.get() instanceof RowIdSet known ? known : finder.find(context);
       candidates.set(rows);
+      if (group != null) {
+        group.neededBy.compareAndSet(null, finder);
+      }
       share.observe(rows.size(), table.estimatedRows());
       return rows;
     }

@@ -19,6 +19,7 @@ final class SourceRun implements AutoCloseable {
 
   private final IncrementalTopNOperator.Source source;
   private final ExecutionContext context;
+  private final boolean sharesCandidates;
   private RowGoal series = new RowGoal(null);
   private MaterializedRows rows;
   private @Nullable Batch last;
@@ -28,6 +29,7 @@ final class SourceRun implements AutoCloseable {
   SourceRun(IncrementalTopNOperator.Source source, ExecutionContext context) {
     this.source = source;
     this.context = context;
+    this.sharesCandidates = source.joins() instanceof SearchJoins joins && joins.begin();
     this.rows = new MaterializedRows(source, source.types(), context);
   }
 
@@ -42,17 +44,19 @@ final class SourceRun implements AutoCloseable {
    * @param wanted the goal with those joins
    */
   boolean confine(double goal, double wanted) {
-    if (!(source.joins() instanceof SearchJoins joins)
-        || series.joins() != null
-        || exhausted
-        || goal
-            <= (joins.canProbe(goal, context)
-                ? wanted * WORTH_PROBES
-                : Math.max(wanted * WORTH_CANDIDATES, joins.plan().candidatesFrom()))) {
+    if (!(source.joins() instanceof SearchJoins joins) || series.joins() != null || exhausted) {
       return false;
     }
-    series = new RowGoal(joins.open(context));
-    return true;
+    double breakEven =
+        joins.canProbe(goal, context)
+            ? wanted * WORTH_PROBES
+            : Math.max(wanted * WORTH_CANDIDATES, joins.plan().candidatesFrom());
+    if (sharesCandidates) {
+      series = new RowGoal(joins.openShared(context));
+    } else if (goal > breakEven) {
+      series = new RowGoal(joins.open(context));
+    }
+    return series.joins() != null;
   }
 
   /** Replaces its rows by the first {@code goal} ones. A wider search may find nearer rows too. */
