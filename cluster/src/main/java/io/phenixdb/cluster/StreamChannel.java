@@ -11,8 +11,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of a {@link NodeChannel} over a gRPC stream in both directions. A message travels in
- * pieces, each behind a byte that tells whether more follow. Thread-safe.
+ * One end of a {@link NodeChannel} over a bidirectional gRPC stream. A message is sent in chunks,
+ * each prefixed by a continuation byte. Thread-safe.
  */
 final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
   private static final int PIECE_BYTES = 1 << 20;

@@ -3,7 +3,7 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.spi.RowProgress;
 import java.sql.SQLException;
 
-/** A statement that tells how far it is: what {@code Statement.unwrap} gives for this class. */
+/** A statement that reports its progress. Obtain it with {@code Statement.unwrap}. */
 public interface WatchedStatement {
 
   /**

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 
-/** Traces that need no data: what placing by use is for, and what it must not harm. */
+/**
+ * Synthetic access traces: workloads that adaptive placement should improve, and ones that it must
+ * not harm.
+ */
 final class GeneratedTraces {
   private static final int ROWS = 200_000;
 

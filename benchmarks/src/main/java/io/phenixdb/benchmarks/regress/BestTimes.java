@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The least CPU time that a round of each path has taken. What disturbs a round only ever adds to
- * its time, so that the least of many is what comes again.
+ * The minimum CPU time of a round on each path. Noise only adds time, so the minimum is
+ * reproducible.
  *
  * @param nanos by the names of the paths, in their order, and of {@link #CALIBRATION}
  */

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PostgreSQL's own benchmark, pgbench, on both servers, whose databases lie on the same disk and
- * make each commit durable. They take turns, so that what else the machine does meets both.
+ * Runs pgbench on both servers, with durable commits on the same disk. The runs alternate, so that
+ * background load affects both.
  */
 public final class PgbenchBenchmark implements Benchmark {
   private static final int TURNS = 5;

@@ -1,4 +1,4 @@
-/** What a benchmark is, which there are, and at what scale they run. */
+/** The benchmark interface, the list of benchmarks, and their scales. */
 @NullMarked
 package io.phenixdb.benchmarks.suite;
 

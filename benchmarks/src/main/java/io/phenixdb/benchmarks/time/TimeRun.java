@@ -30,7 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One run of {@code bench time}: what it does with each engine, and what it has measured. */
+/** One run of {@code bench time}: its workload on each engine, and the measurements. */
 final class TimeRun {
   private static final long RANGE_ROWS = 1_000_000;
   private static final int EVENTS_PER_SECOND = 50_000;

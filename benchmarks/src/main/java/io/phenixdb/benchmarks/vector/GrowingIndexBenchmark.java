@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What users wait for while a tree is built, in a database in memory: searches right after CREATE
- * VECTOR INDEX, and the commits of a writer under which the index doubles and is built anew.
+ * Measures latency during a tree build in an in-memory database: searches right after CREATE VECTOR
+ * INDEX, and commits while the index doubles and is rebuilt.
  */
 public final class GrowingIndexBenchmark implements Benchmark {
   private static final int DIMENSION = 128;

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 
 /**
- * What the table must hold, and which records are asked for. Records are numbered in the order of
- * their insertion; a key is a hash of that number. A field is 100 characters: 16 digits that tell
- * its record and version, and random letters that follow from them. Thread-safe.
+ * The expected contents of the table, and the distributions of requests. Records are numbered in
+ * insertion order, and a key is a hash of that number. A field has 100 characters: 16 digits for
+ * its record and version, and random letters derived from them. Thread-safe.
  */
 final class Records {
   static final int FIELDS = 10;

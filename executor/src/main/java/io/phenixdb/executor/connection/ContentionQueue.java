@@ -13,16 +13,15 @@ import java.util.function.Supplier;
 
 /**
  * Retries auto-commit statements after a serialization failure, before the client has seen any
- * result. For a row that it waited for a statement has the lock when it runs again; what is left
- * are races for new keys and for what was read. Thread-safe.
+ * result. A statement that waited for a row holds its lock in the retry, so the remaining conflicts
+ * are on new keys and on reads. Thread-safe.
  *
  * <ol>
  *   <li>After its first serialization failure a statement runs again at once. It usually holds the
  *       row's lock by then, so a pause would delay all who wait for that row.
- *   <li>After the next few defeats a statement waits for a random time, each time for up to twice
- *       as long as before, so that those who met do not meet again.
- *   <li>Whoever is still defeated then queues, first come, first served: of those in the queue one
- *       runs at a time, and only newcomers can still be quicker than him.
+ *   <li>The next few retries use exponential backoff with jitter.
+ *   <li>After those, the statement joins a FIFO queue whose members run one at a time. Only
+ *       statements outside the queue can still conflict with it.
  * </ol>
  */
 public final class ContentionQueue {
@@ -49,14 +48,13 @@ public final class ContentionQueue {
   }
 
   /**
-   * Runs a statement that has lost its first race until it ends in another way.
+   * Retries a statement until it ends without a conflict.
    *
    * @param lost the failure of the first run
-   * @param lostRace tells defeats from other failures
-   * @param releaseLocks gives back what the statement has locked; who queues must not keep others
-   *     waiting
-   * @throws DatabaseException 57014 when it is cancelled or its time is over while it waits; the
-   *     last defeat when there is no end of them
+   * @param lostRace whether a failure is a conflict
+   * @param releaseLocks releases the statement's locks, so that it blocks nobody from the queue
+   * @throws DatabaseException 57014 if it is cancelled or times out while it waits; the last
+   *     conflict if all attempts fail
    */
   <T> T again(
       Supplier<T> statement,
@@ -64,7 +62,7 @@ public final class ContentionQueue {
       Predicate<DatabaseException> lostRace,
       Runnable releaseLocks,
       Cancellation cancellation) {
-    DatabaseException defeat = lost;
+    DatabaseException conflict = lost;
     int first = lost.state() == SqlState.SERIALIZATION_FAILURE ? 0 : 1;
     for (int i = first; i <= BACKOFFS; i++) {
       if (i > 0) {
@@ -74,7 +72,7 @@ public final class ContentionQueue {
       try {
         return statement.get();
       } catch (DatabaseException failure) {
-        defeat = requireDefeat(failure, lostRace);
+        conflict = requireConflict(failure, lostRace);
       }
     }
     releaseLocks.run();
@@ -85,16 +83,16 @@ public final class ContentionQueue {
         try {
           return statement.get();
         } catch (DatabaseException failure) {
-          defeat = requireDefeat(failure, lostRace);
+          conflict = requireConflict(failure, lostRace);
         }
       }
     } finally {
       queue.unlock();
     }
-    throw defeat;
+    throw conflict;
   }
 
-  private static DatabaseException requireDefeat(
+  private static DatabaseException requireConflict(
       DatabaseException failure, Predicate<DatabaseException> lostRace) {
     if (!lostRace.test(failure)) {
       throw failure;

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of one session: what it has SET, else what holds for all. Confined to the session.
+ * The settings of one session: its own values from SET, or else the defaults. Confined to the
+ * session.
  */
 final class SessionSettings {
   private final SessionDefaults defaults;

@@ -14,22 +14,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets virtual threads write in rounds of a few, in the order in which they ask. Thread-safe.
+ * Admission control for short writes on virtual threads, in FIFO order. Thread-safe.
  *
- * <p>Virtual threads share their carriers without time slices, and a carrier looks at what others
- * have made ready only when the threads that were woken on it have all run. When a sync
- * acknowledges hundreds of commits, hundreds of writers would become ready at once; and writers
- * that wake each other keep a carrier to themselves for as long as they go on. A reader that comes
- * then waits for them all.
+ * <p>Virtual threads are not preempted, and a carrier drains its local queue before it takes other
+ * work. A group commit may wake hundreds of writers at once, and writers that wake each other can
+ * occupy a carrier indefinitely. Either would starve readers.
  *
- * <p>So writers that find others before them wait too, and are woken a round at a time: by a
- * platform thread, whose wakings go to no carrier's own queue, and only when all of the round
- * before have given their turns back. In between the carriers run out of writers and serve whoever
- * else is ready.
+ * <p>So writers are admitted in rounds of a few, each after the previous round has ended. A
+ * platform thread wakes them, which keeps them out of the local queues. Between rounds, the
+ * carriers run other work.
  *
- * <p>A brief statement has a turn until its commit waits for the log, and needs another one to go
- * on when the commit is applied. Statements that may take long take no turn: nobody waits for them.
- * Platform threads get time slices from the operating system and take none either.
+ * <p>A short statement holds a turn until its commit waits for the log, and needs another to
+ * resume. Long statements and platform threads bypass admission control.
  */
 public final class WriterTurns implements AutoCloseable {
   private static final int WRITERS_A_PROCESSOR = 4;

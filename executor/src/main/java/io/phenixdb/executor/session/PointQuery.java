@@ -6,13 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A prepared query for one row by a key, run in place: the short way for what is asked most often.
- * Confined to its session's thread.
+ * The fast path of a prepared query for one row by key. Confined to its session's thread.
  *
- * <p>A run that is possible has the meaning of {@link PreparedStatement#execute}: the same row, the
- * same counts. What it cannot do it leaves to that method: a run that begins a transaction or sees
- * its own writes, a plan that has to be made anew, values that do not fit, rows that are not in
- * memory.
+ * <p>It gives the same row and counts as {@link PreparedStatement#execute}. It falls back to that
+ * method if the query begins a transaction, must see its own writes, needs a new plan, has values
+ * that do not fit, or needs rows that are not in memory.
  */
 public interface PointQuery {
   /** No row has the key. */

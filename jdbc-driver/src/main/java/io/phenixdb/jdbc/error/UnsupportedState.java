@@ -1,12 +1,11 @@
 package io.phenixdb.jdbc.error;
 
 /**
- * The SQLSTATE of what is not supported: {@code 0A000}, but {@code 0AP01} below HikariCP.
+ * The SQLSTATE of an unsupported feature: {@code 0A000}, or {@code 0AP01} under HikariCP.
  *
- * <p>HikariCP takes 0A000 for a broken connection: it closes it in the middle of a transaction, and
- * with the last connection a database in memory is gone. It knows the standard's state alone, so
- * another one of the same class keeps the connection. Everybody else is told what the database
- * says.
+ * <p>HikariCP treats 0A000 as a broken connection and closes it, even within a transaction. Closing
+ * the last connection discards an in-memory database. HikariCP does not react to other states of
+ * the same class.
  */
 final class UnsupportedState {
   static final String STANDARD = "0A000";

@@ -34,9 +34,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.apache.calcite.avatica.ConnectionPropertiesImpl;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A database behind a server, asked with the messages of {@link FrameProtocol}. One a connection.
- */
+/** The client of a remote database over the {@link FrameProtocol}. Each connection has one. */
 public final class RemoteMeta extends FrameMeta {
   /** Ids of unprepared statements begin here, above those that the server gives. */
   private static final int FIRST_TEXT_STATEMENT = 1 << 30;

@@ -1,6 +1,6 @@
 /**
- * What a connection asks of its database, whether it lies in this process or behind a socket, and
- * how the embedded engine is found. Uses {@code value}.
+ * The interface between a connection and its embedded or remote database, and the discovery of the
+ * embedded engine. Uses {@code value}.
  *
  * <p>Internal: not part of the public API.
  */

@@ -9,7 +9,7 @@ import org.apache.calcite.avatica.ColumnMetaData;
 import org.apache.calcite.avatica.Meta;
 
 /**
- * The columns of a result: their types, and what {@code ResultSetMetaData} tells about them.
+ * The types of a result's columns, and their {@code ResultSetMetaData}.
  *
  * @param types a type a column
  * @param metadata as Avatica holds it, in the same order

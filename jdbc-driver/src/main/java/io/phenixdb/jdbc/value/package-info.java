@@ -1,7 +1,7 @@
 /**
- * Values as JDBC shows them: the types of columns, the sources that columns are read from, and the
- * accessors that turn what a source holds into what {@code ResultSet.getX} promises. The embedded
- * and the remote driver differ in their sources alone. Uses {@code error}.
+ * JDBC values: column types, the sources of column data, and the accessors that convert it for
+ * {@code ResultSet.getX}. The embedded and the remote driver differ only in their sources. Uses
+ * {@code error}.
  *
  * <p>Internal: not part of the public API.
  */

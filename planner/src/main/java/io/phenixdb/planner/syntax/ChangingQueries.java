@@ -6,8 +6,8 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Tells queries that give other rows each time they run: where WITH names one, it runs once and all
- * who read it see the same rows. Stateless.
+ * Detects volatile queries. A volatile WITH query runs once, so that all references see the same
+ * rows. Stateless.
  */
 public final class ChangingQueries {
   private static final Set<String> FUNCTIONS =

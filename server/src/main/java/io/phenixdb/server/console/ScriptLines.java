@@ -5,9 +5,8 @@ import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a script without their line feeds. A carriage return before a line feed is left
- * where it stands: in the middle of a text it is a part of it. One that stands alone ends a line.
- * Confined to a thread.
+ * The lines of a script without their line feeds. The CR of a CRLF is kept, because it may be part
+ * of a string. A CR without an LF ends a line. Confined to one thread.
  */
 final class ScriptLines {
   /** Room for what follows a carriage return at the end of the buffer, which decides about it. */

@@ -1,6 +1,5 @@
 /**
- * How fast clients are, whichever port they come to: what they ask in a second, what they move of a
- * message. Knows no protocol.
+ * Limits on the request rate and transfer rate of clients, independent of port and protocol.
  *
  * <p>Internal: not part of the public API.
  */

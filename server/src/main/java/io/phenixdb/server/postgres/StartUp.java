@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Begins sessions with what clients tell at first: database and settings. Stateless. */
+/** Opens sessions with the database and settings of a client's startup message. Stateless. */
 final class StartUp {
 
   private static final Set<String> NO_SETTINGS =

@@ -6,7 +6,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl;
 
-/** Tells the generated parser what comes next, where the kinds of a few tokens do not. */
+/** Semantic lookahead for the generated parser, where the kinds of a few tokens do not suffice. */
 abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParserConstants {
   private static final boolean[] NON_RESERVED = nonReserved();
 

@@ -11,7 +11,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** Puts FOR TIER to the table that it stands behind, before or behind the alias. */
+/** Attaches a FOR TIER clause to its table. The clause may precede or follow the alias. */
 public final class TierReferences {
 
   private TierReferences() {}

@@ -4,10 +4,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rows that lie in several blocks, grouped by block, so that each block is asked once for all that
- * is wanted of it. Confined to one thread.
- */
+/** Rows from several blocks, grouped so that each block is read once. Confined to one thread. */
 final class ScatteredRows {
   private final int[] offsets;
   private final int count;

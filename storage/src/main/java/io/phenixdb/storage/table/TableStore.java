@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The committed rows of a table.
  *
- * <p>Three roles: the sequencer reserves row ids under its lock; whoever holds the apply lock calls
- * what is marked "writer only"; everybody else reads, at any time, without locks.
+ * <p>The sequencer reserves row ids under its lock. Methods marked "writer only" require the apply
+ * lock. Reads need no lock.
  */
 public final class TableStore {
 

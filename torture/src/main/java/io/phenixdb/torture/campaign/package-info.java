@@ -1,4 +1,4 @@
-/** What a campaign is, and how its cases are counted. Uses the JDK alone. */
+/** The interface of fault campaigns, and the counting of their cases. Depends only on the JDK. */
 @NullMarked
 package io.phenixdb.torture.campaign;
 

@@ -1,7 +1,7 @@
 package io.phenixdb.torture.disk;
 
 /**
- * What a crash keeps of what was not yet synced.
+ * Decides which unsynced writes survive a simulated crash.
  *
  * @param sectors unsynced writes of files
  * @param names unsynced changes of folders

@@ -12,9 +12,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Real files, and what a power failure would leave of them. For what a {@link SimulatedDisk} cannot
- * hold: files that a library maps and writes without asking the disk, as the event journal's does.
- * What they held at their last sync is known, and what they hold now can be read. Thread-safe.
+ * Simulates a power failure on real files, from their content at the last sync and their current
+ * content. It serves files that a {@link SimulatedDisk} cannot hold because a library maps and
+ * writes them directly, such as the event journal. Thread-safe.
  */
 public final class PowerCutDisk extends ForwardingDisk {
   private final FileNames<SyncedFile> names = new FileNames<>();

@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What sessions do and see on a cluster that breaks under them: whoever loses his connection takes
- * another one. What became of his last transaction is then unknown, unless he was told before.
+ * The history of sessions on a cluster under faults. A session that loses its connection
+ * reconnects, and the outcome of an unacknowledged transaction is unknown.
  *
- * <p>Sessions pause between their transactions, but not in the moments when something breaks.
+ * <p>Sessions pause between transactions, except while a fault occurs.
  */
 public final class ListHistory {
   private static final int TRANSACTIONS_A_SESSION = 40;

@@ -9,8 +9,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the JDK calls before it writes or syncs a file, and before it tells the time. Its state is
- * static, as that of a machine is; it is loaded with the JDK, and knows nothing else. Thread-safe.
+ * Callbacks that the instrumented JDK runs before it writes or syncs a file, and before it reads
+ * the clock. Its state is static. It is loaded with the JDK, so it has no other dependencies.
+ * Thread-safe.
  */
 public final class Hooks {
   private static volatile String folder = "";

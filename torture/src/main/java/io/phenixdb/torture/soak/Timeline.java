@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What was measured in each second of a soak, and what follows from it. Confined to one thread. */
+/** The per-second measurements of a soak test, and their evaluation. Confined to one thread. */
 final class Timeline {
   /** A run is judged by its second and its last ninth: ten minutes each of ninety. */
   private static final int PARTS = 9;

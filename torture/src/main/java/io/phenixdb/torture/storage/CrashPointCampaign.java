@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Power failures and kills at points of a workload's disk operations: the database is opened from
- * what each of them leaves behind.
+ * Simulates power failures and kills at points in a workload's disk operations, and recovers the
+ * database after each.
  *
- * <p>Required: what was acknowledged under its durability setting is there, every other commit is
- * there as a whole or not at all and only with all those before it, the check is clean, and the
- * database takes commits again.
+ * <p>Commits that were acknowledged as durable must be present. Any other commit must be atomic,
+ * and present only if all earlier ones are. The integrity check must pass, and the database must
+ * accept commits.
  */
 public final class CrashPointCampaign implements Campaign {
   private static final int CUTS_A_CASE = 60;

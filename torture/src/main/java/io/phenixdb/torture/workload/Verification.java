@@ -7,7 +7,7 @@ import io.phenixdb.storage.engine.report.CheckReport;
 import java.util.List;
 import java.util.Objects;
 
-/** Compares what an engine holds with what it may hold. Stateless. */
+/** Checks that an engine's contents are a state that the workload allows. Stateless. */
 public final class Verification {
   private Verification() {}
 

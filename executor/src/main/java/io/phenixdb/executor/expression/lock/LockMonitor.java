@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells views and error messages who holds the locks of a database, and who waits. Thread-safe. */
+/**
+ * Reports the holders and waiters of a database's locks to system views and error messages.
+ * Thread-safe.
+ */
 public final class LockMonitor {
   private volatile @Nullable StorageEngine engine;
 

@@ -19,8 +19,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a JSON text one by one: those of an array that is the whole text, or those that
- * stand one behind the other, as in JSON Lines. Confined to one thread.
+ * Iterates over the elements of a top-level JSON array, or over consecutive values as in JSON
+ * Lines. Confined to one thread.
  */
 final class JsonRecords implements AutoCloseable {
   private static final ObjectReader JSON =

@@ -6,8 +6,8 @@ import java.util.Set;
 /**
  * Reads the records of a CSV file.
  *
- * <p>Departures from RFC 4180: a line may end in LF alone or CR alone; empty lines are skipped, but
- * for those of a file with one column, where they are NULL; blanks may stand around a quoted field.
+ * <p>Unlike in RFC 4180, a line may end in a single LF or CR, and spaces may surround a quoted
+ * field. Empty lines are skipped, except in a file with one column, where they are NULL.
  */
 public final class CsvReader implements RecordReader {
   private final TextRecord record;

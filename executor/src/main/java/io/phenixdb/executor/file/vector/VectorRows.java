@@ -17,7 +17,9 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of numbers that lie one behind the other: an id from 0, then a vector or one number. */
+/**
+ * Rows over consecutive numbers. Each has an id, counted from 0, and a vector or a single number.
+ */
 final class VectorRows implements FileRows {
   /** Any number of rows, each of which begins with its dimension. */
   static final long COUNTED = -1;

@@ -3,7 +3,8 @@ package io.phenixdb.executor.monitor.cost;
 import java.util.Collection;
 
 /**
- * What is stored now, and what statements have used on average since their statistics were reset.
+ * The current storage use, and the average resource use of statements since their statistics were
+ * reset.
  *
  * @param cores CPU time per elapsed time
  */

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * A test that an edge and the vertices beside it decide alone: asked once an edge and direction,
- * however many paths meet it. Takes two bits for each of them. Confined to one thread.
+ * Caches a predicate that depends only on an edge and its vertices, in two bits for each edge and
+ * direction. Confined to one thread.
  */
 final class KnownEdges implements EdgeTest {
   private final EdgeTest test;

@@ -7,8 +7,8 @@ import io.phenixdb.storage.index.vector.SearchCancellation;
 import java.util.function.IntConsumer;
 
 /**
- * Ends graph computations with their statement, counts what they hold against its budget, lends
- * them its threads and tells how far they are.
+ * Gives graph computations the cancellation, memory budget, threads and progress reporting of their
+ * statement.
  */
 final class StatementGuard implements SearchGuard, AutoCloseable {
   private final ExecutionContext context;

@@ -20,10 +20,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ASOF join: each left row with the nearest right row on one side of its moment that has its
- * keys and meets a further condition. The right rows are kept in memory ({@link AsofSide}); left
- * order is kept. Of right rows with one moment the last read counts when they lie before, the first
- * when they lie behind.
+ * An ASOF join: matches each left row with the right row that has its keys, meets a further
+ * condition, and is nearest in time in one direction. The right rows are kept in memory ({@link
+ * AsofSide}), and the left order is preserved. Among right rows with equal times, a backward join
+ * takes the last one read and a forward join the first.
  *
  * @param kind INNER or LEFT
  * @param leftMoment over left rows; of one type with {@code rightMoment}

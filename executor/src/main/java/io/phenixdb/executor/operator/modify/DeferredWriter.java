@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps changes until every part of a statement has read what was there before them. A row that one
- * part has changed is left alone by the others.
+ * Buffers changes until all parts of a statement have read the previous state. A row that one part
+ * has changed is skipped by the others.
  */
 final class DeferredWriter implements RowWriter, AutoCloseable {
   private static final long[] NONE = {};

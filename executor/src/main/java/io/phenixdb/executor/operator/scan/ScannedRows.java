@@ -5,7 +5,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a scan, which tells how far it is. What it skips counts at its end. */
+/** The rows of a scan, with progress reporting. Skipped rows are counted when the scan ends. */
 final class ScannedRows implements BatchCursor {
   private final BatchCursor rows;
   private final StatementProgress progress;

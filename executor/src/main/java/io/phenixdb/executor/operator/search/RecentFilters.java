@@ -7,11 +7,11 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the rows that pass the filters of recent searches. A bit a row, at most 64 MiB in all.
- * Thread-safe; one a database.
+ * Caches the rows that pass the filters of recent searches, with one bit for each row and at most
+ * 64 MiB in all. Each database has one. Thread-safe.
  *
- * <p>What is known stays true: a row's version passes a filter or does not, for ever. Rows that
- * came later are looked at when they are needed; rows that are gone are invisible to every search.
+ * <p>Entries never become wrong, because row versions are immutable. Newer rows are tested on
+ * demand, and deleted rows are invisible to searches.
  */
 public final class RecentFilters {
   private static final long MOST_BYTES = 64L << 20;

@@ -3,7 +3,7 @@ package io.phenixdb.executor.operator.series;
 import java.util.List;
 
 /**
- * A forecast of a time series, with its error on past values. NaN stands for what cannot be told.
+ * A forecast of a time series, with its error on past values. Unknown values are NaN.
  *
  * @param method the name of what made the forecast
  * @param seasonSteps the period of the naive forecast; 1 when that is the last value

@@ -9,7 +9,7 @@ import io.phenixdb.storage.engine.LockInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Rows about sessions: what others do, users see of their own sessions alone. */
+/** Catalog rows about sessions. Users see the activity of their own sessions only. */
 final class ActivityRows {
   private static final String HIDDEN = "<insufficient privilege>";
 

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 
-/** Rows about what needs what, from which dumps find their order: sequences, tables, views. */
+/**
+ * Catalog rows for the dependencies among sequences, tables and views, by which dumps are ordered.
+ */
 final class DependencyRows {
   /** The kinds of dependencies: on a part of it, on something that it belongs to, on another. */
   private static final char INTERNAL = 'i';

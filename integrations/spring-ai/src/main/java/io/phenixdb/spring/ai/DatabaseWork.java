@@ -2,7 +2,7 @@ package io.phenixdb.spring.ai;
 
 import java.sql.SQLException;
 
-/** What the database is asked. */
+/** A database call. */
 @FunctionalInterface
 interface DatabaseWork<T> {
   T run() throws SQLException;

@@ -17,7 +17,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/** Functions of JSON that stand for others, and the rule that tells JSONB results. Stateless. */
+/**
+ * JSON functions that are rewritten to others, and the rule for which results are JSONB. Stateless.
+ */
 final class JsonForms {
   /** What is within a JSONB value is in order already. */
   private static final Set<ScalarFunction> KEEP_ORDER =

@@ -3,7 +3,7 @@ package io.phenixdb.planner.catalog.file;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
-/** Finds files and what they hold. Thread-safe. Who may read files is checked before. */
+/** Resolves external files and their schemas. The caller checks privileges. Thread-safe. */
 @FunctionalInterface
 public interface FileTables {
   /** Finds none. */

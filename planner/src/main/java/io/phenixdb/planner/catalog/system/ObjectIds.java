@@ -1,12 +1,12 @@
 package io.phenixdb.planner.catalog.system;
 
 /**
- * The OIDs under which PostgreSQL's clients know the objects of a database: numbers of 31 bits that
- * an object keeps across openings.
+ * The OIDs of a database's objects for PostgreSQL clients. They have 31 bits and are stable across
+ * restarts.
  *
- * <p>What has an id in the catalog has that id above {@link #FIRST_OWN}. What follows from such an
- * object has its OID in another range, and what the catalog knows by its name alone, such as a
- * schema or a constraint, has one that is made of the name.
+ * <p>An object with a catalog id has that id above {@link #FIRST_OWN}. Derived objects use other
+ * ranges. The OID of an object without an id, such as a schema or a constraint, is computed from
+ * its name.
  */
 public final class ObjectIds {
   /** Objects below are PostgreSQL's own or part of every database. */

@@ -3,8 +3,8 @@ package io.phenixdb.planner.catalog.system;
 import java.util.List;
 
 /**
- * The tables of pg_catalog about what relations are made of and who uses them: schemas, types,
- * functions, roles, settings. Columns have the names and types that PostgreSQL 15 gives them.
+ * The pg_catalog tables for schemas, types, functions, roles and settings, with the column names
+ * and types of PostgreSQL 15.
  */
 final class PostgresSharedTables {
   private static final String TABLES =

@@ -1,6 +1,6 @@
 /**
- * The shapes of the system tables of information_schema and sys: what the planner validates names
- * against and what the executor fills with rows. Pure data; uses storage's types alone.
+ * The definitions of the tables in information_schema and sys. The planner resolves names against
+ * them, and the executor supplies their rows. Pure data that uses only storage's types.
  *
  * <p>Internal: not part of the public API.
  */

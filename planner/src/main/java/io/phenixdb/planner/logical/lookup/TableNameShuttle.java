@@ -21,8 +21,8 @@ import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies a query with other names for the tables, views and graphs that it reads. What stands in
- * FROM names them; other identifiers are columns.
+ * Copies a query and renames the tables, views and graphs in its FROM clauses. Other identifiers
+ * are taken as columns.
  */
 public class TableNameShuttle extends SqlShuttle {
   /** The operand of a select that holds its FROM clause. */

@@ -12,8 +12,8 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Refers an operator's expression to other rows, its subqueries included: what the expression reads
- * itself are input references, what subqueries read are fields of the operator's variables.
+ * Remaps the column references of an operator's expression: its input references, and the fields of
+ * correlation variables in its subqueries.
  */
 final class RowReferences extends RexShuttle {
   private final Set<CorrelationId> variables;

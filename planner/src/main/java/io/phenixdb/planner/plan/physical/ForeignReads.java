@@ -1,7 +1,7 @@
 package io.phenixdb.planner.plan.physical;
 
 /**
- * Tells plans that read foreign tables. They depend on what the sources are like, so they are not
+ * Detects plans that read foreign tables. They depend on the remote sources, so they are not
  * cached.
  */
 public final class ForeignReads {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Tells expressions whose value follows from the row alone from those that depend on the moment,
- * the session or chance. Only the former can be stored. Stateless.
+ * Distinguishes immutable expressions from those that depend on the time, the session or random
+ * numbers. Only immutable ones can be stored. Stateless.
  */
 public final class Immutability {
   private Immutability() {}

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.plan.physical;
 
 /**
- * The type of a join. SEMI and ANTI return left columns alone, RIGHT_SEMI and RIGHT_ANTI right
- * columns alone; the others left columns, then right columns.
+ * The type of a join. SEMI and ANTI return only the left columns, and RIGHT_SEMI and RIGHT_ANTI
+ * only the right ones. The others return the left columns, then the right.
  */
 public enum JoinKind {
   INNER,

@@ -2,7 +2,7 @@ package io.phenixdb.planner.plan.physical;
 
 import java.util.List;
 
-/** Tells queries whose rows follow from those of their tables alone. Stateless. */
+/** Detects queries whose result depends only on the rows of their tables. Stateless. */
 public final class RepeatableRows {
   private RepeatableRows() {}
 

@@ -36,8 +36,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a view down to the table that it shows. Whoever changes the table through it needs the
- * privilege on the view, its owner that on what the view reads, and so on. Used for one statement.
+ * Resolves an updatable view to its base table. The user needs the privilege on the view, and each
+ * view's owner needs it on the relation below. Used for one statement.
  */
 final class ViewReader {
   private static final SqlParserPos ZERO = SqlParserPos.ZERO;

@@ -1,6 +1,6 @@
 /**
- * How a connection begins: TLS, what the client tells of itself, and who it is. Uses {@code
- * message} and the engine's {@link io.phenixdb.executor.session.Login}; knows no statements.
+ * Connection startup: TLS, startup parameters and authentication. Uses {@code message} and the
+ * engine's {@link io.phenixdb.executor.session.Login}, and runs no statements.
  *
  * <p>Internal: not part of the public API.
  */

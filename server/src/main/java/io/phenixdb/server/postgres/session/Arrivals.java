@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells a client what has arrived on its channels: before it is told that it may go on, and at once
- * while it is idle. The connection's thread and the one that brings the news take turns.
+ * Sends notifications to a client: before ReadyForQuery, or at once while it is idle. The
+ * connection's thread and the notifying thread never write concurrently.
  */
 final class Arrivals {
   private static final Logger LOG = System.getLogger(Arrivals.class.getName());

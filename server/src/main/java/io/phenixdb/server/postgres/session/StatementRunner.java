@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Runs portals and tells the client what came of them. Confined to the session. */
+/** Executes portals and sends their results to the client. Confined to the session. */
 final class StatementRunner {
   /** What is told with a number of rows behind it. */
   private static final Set<String> COUNTED =

@@ -1,6 +1,6 @@
 /**
- * Who may do what: roles, memberships, owners and privileges as immutable data of the catalog, and
- * the verifiers of passwords. Knows objects by their ids alone; uses the error registry.
+ * Access control data of the catalog: roles, memberships, owners, privileges and password
+ * verifiers. It is immutable, refers to objects by id, and uses the error registry.
  *
  * <p>Internal: not part of the public API.
  */

@@ -14,10 +14,10 @@ import io.phenixdb.storage.kernel.VectorKernels;
 import java.util.Arrays;
 
 /**
- * One pass over a version of the tree: routing, then for each leaf in order of its centroid's
- * distance a scan of the codes; what an optimistic estimate does not rule out is ranked exactly,
- * some vectors at a time. A filter that is asked about many rows at once is asked before. Reused
- * between searches; confined to one thread.
+ * One search of a version of the tree. It routes to the leaves and scans their codes, nearest
+ * centroid first. Candidates that an optimistic estimate does not rule out pass the batch filter,
+ * if there is one, and are ranked exactly in batches. Reused between searches; confined to one
+ * thread.
  */
 final class TreeSearch {
   private static final int BLOCK = VectorKernels.BLOCK;

@@ -33,8 +33,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * MANIFEST.json: three members that tell what it is and whether it is whole, then the manifest.
- * Stateless.
+ * Reads and writes MANIFEST.json: three members that identify and verify the file, then the
+ * manifest. Stateless.
  */
 public final class ManifestFile {
   /** Its name in the database directory. */

@@ -5,10 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.ReadOnlyFileSystemException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The local file system, of which nothing changes: it need not be writable. Making durable what is
- * there does nothing; a change is an error of whoever tries it. Stateless.
- */
+/** A read-only view of the local file system. Syncs do nothing, and writes fail. Stateless. */
 public final class ReadOnlyDisk extends ForwardingDisk {
   /** The local disk. */
   public ReadOnlyDisk() {

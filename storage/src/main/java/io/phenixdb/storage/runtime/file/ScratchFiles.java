@@ -13,9 +13,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mapped files for what can be made again: the operating system keeps those parts in memory that
- * are read. A file has no name while it is in use, so that nothing stays behind, however the
- * process ends; its place on the disk is free again when nobody holds its memory. Thread-safe.
+ * Mapped temporary files for data that can be rebuilt. A file is unlinked while it is in use, so a
+ * crash leaves nothing behind. Its disk space is freed when its mapping is no longer referenced.
+ * Thread-safe.
  */
 public final class ScratchFiles {
   /** A large file is synced after each so many bytes. */

@@ -1,6 +1,6 @@
 /**
- * JSON for what people may read in a database directory: a small value tree, its text, and records
- * as JSON objects. Uses {@code error} alone.
+ * JSON for the human-readable files of a database directory: a value tree, its text, and the
+ * mapping of records. Uses only {@code error}.
  *
  * <p>Internal: not part of the public API.
  */

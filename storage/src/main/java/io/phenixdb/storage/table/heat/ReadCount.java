@@ -3,10 +3,9 @@ package io.phenixdb.storage.table.heat;
 import io.phenixdb.storage.engine.report.HeatClass;
 
 /**
- * A number of reads in a byte: exact up to 15, then with four significant bits, as a floating-point
- * number has them. Up there a read counts by chance alone, so that the number is right on average,
- * and what is read much is seldom written to. After M. Csuros, "Approximate counting with a
- * floating-point counter" (COCOON 2010), with three bits behind the leading one.
+ * An approximate read counter in one byte: exact up to 15, then with four significant bits. Larger
+ * counts are incremented at random, which keeps them unbiased and makes writes rare for hot data.
+ * After M. Csuros, "Approximate counting with a floating-point counter" (COCOON 2010).
  */
 final class ReadCount {
   /** From here on a step is more than one read. */

@@ -40,11 +40,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A graph under one transaction as of the making of this view: what the transaction writes later is
- * seen by the next view alone. Confined to the transaction's thread.
+ * A graph as a transaction saw it when this view was created. Later writes need a new view.
+ * Confined to the transaction's thread.
  *
- * <p>An edge is shown when its row and the rows of both of its ends are visible. Whether a vertex
- * is visible is asked once and remembered, for later views too while the vertices stay as they are.
+ * <p>An edge is visible if its row and those of both its vertices are. The visibility of vertices
+ * is cached, and later views reuse it while the vertices are unchanged.
  */
 final class GraphView implements GraphReader, GraphTopology {
   private static final int PAGE_SHIFT = 12;

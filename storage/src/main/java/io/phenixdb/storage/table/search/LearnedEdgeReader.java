@@ -28,9 +28,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what is learned of the edges of one edge table: what is remembered of pairs of vertices, as
- * of one moment. Probabilities are made of them when they are asked for, so that they fit the edges
- * that the transaction sees. Confined to the view's thread.
+ * Reads a snapshot of the learned state of one edge table, which is kept for pairs of vertices.
+ * Probabilities are computed on demand, so that they match the edges that the transaction sees.
+ * Confined to the view's thread.
  */
 final class LearnedEdgeReader implements LearnedEdges {
   /** Vertices whose shares are remembered. */

@@ -9,9 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data keys of a database that are to be had: one for what all schemas share, and those of
- * schemas. A key that is destroyed stays here until the process ends, for those who still read what
- * a schema held when they began. Thread-safe.
+ * The available data keys of a database: one for shared data, and those of schemas. A destroyed key
+ * stays in memory until the process ends, for readers with older snapshots. Thread-safe.
  */
 final class DataKeys {
   private static final String FORGOTTEN = "(forgotten)";

@@ -10,8 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * The content of a sealed file, opened chunk by chunk as it is asked for. Thread-safe, as far as
- * what it reads from is.
+ * The plaintext of an encrypted file, decrypted in chunks on demand. Thread-safe if its source is.
  */
 final class EncryptedContent implements FileContent {
   /** What keys of files are derived for. */

@@ -15,10 +15,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk on which everything that is new is sealed, but for {@linkplain PlainFiles what others must
- * read}. What a file is stands in its first bytes, so sealed and plain ones may lie side by side;
- * sizes and offsets are those of the content. Sealed files are written from start to end.
- * Thread-safe.
+ * A disk that encrypts all new files except the {@link PlainFiles}. A file's header says whether it
+ * is encrypted, so both kinds can coexist. Sizes and offsets refer to the plaintext. Encrypted
+ * files are written sequentially. Thread-safe.
  */
 final class EncryptedDisk extends ForwardingDisk {
   private static final long PIECE_BYTES = 1 << 20;

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells by the name of a file which schema's rows are in it. Segments, end marks, vector indexes
- * and graphs lie in folders that are named by their table or index, {@code tables/NAME-ID}; parts
- * of objects in {@code cache} begin with {@code ID-}. What was known once stays known: files of a
- * table are still written while it is dropped. Thread-safe.
+ * Maps file names to schemas. Segments, end marks, vector indexes and graphs are in folders named
+ * after their table or index, {@code tables/NAME-ID}. Parts of objects in {@code cache} begin with
+ * {@code ID-}. Mappings are never removed, because a table's files may be written while it is
+ * dropped. Thread-safe.
  */
 final class FileOwners {
   /** Knows no schema. */

@@ -4,8 +4,8 @@ import io.phenixdb.storage.error.DatabaseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever keeps master keys: wraps data keys with the newest one, and opens what any of them has
- * wrapped. Thread-safe.
+ * A provider of master keys. It wraps data keys with the newest one, and unwraps with any of them.
+ * Thread-safe.
  */
 interface MasterKeys {
   /** Where they are, as {@code encryption_key} names it. */

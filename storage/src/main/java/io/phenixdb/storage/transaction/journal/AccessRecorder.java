@@ -8,8 +8,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Takes access events from those who read and keeps them until the journal's thread fetches them.
- * Nobody waits: when more come than are fetched, the newest are dropped and counted. Thread-safe.
+ * Buffers access events for the journal's thread. Readers never block: when the buffer is full, new
+ * events are dropped and counted. Thread-safe.
  */
 public final class AccessRecorder {
   private static final int CAPACITY = 16_384;

@@ -27,14 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A queue of entries in a folder, one file a day. Thread-safe; called by threads alone that nobody
- * interrupts, since Chronicle gives up then and closes its files.
+ * A queue of entries in a folder, with one file for each day. Thread-safe, but its threads must not
+ * be interrupted, because Chronicle then closes its files.
  *
- * <p>Chronicle keeps no checksum of what it stores, so each entry begins with its CRC32C. What it
- * keeps for several processes - locks that belong to process ids, waiting for entries that another
- * process has begun - is of no use here: the database directory belongs to one process, and after a
- * crash of it nobody else will finish anything. So a day that a crash has ended is read as far as
- * it is whole and never written again.
+ * <p>Chronicle stores no checksums, so each entry begins with its CRC32C. Its inter-process locks
+ * and its waiting for unfinished entries are not used, because only one process owns the directory.
+ * After a crash, the day's file is read up to its last intact entry and never written again.
  */
 final class JournalQueue implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(JournalQueue.class);

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction, or the advisory locks of a session: what it holds, and what it waits for. */
+/** A transaction, or a session with advisory locks: the locks that it holds and waits for. */
 public final class LockHolder implements LockTable.Entry {
   // Each transaction sets these fields, and needs no memory fence for that.
   private static final AtomicLongFieldUpdater<LockHolder> SESSION =

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock for which several have asked: those who have it, and those who wait, first come, first
- * served. Guarded by the mutex of its {@link LockTable}.
+ * A contended lock: its holders, and its waiters in FIFO order. Guarded by the mutex of its {@link
+ * LockTable}.
  */
 final class LockQueue implements LockTable.Entry {
   /** The set of modes of each holder. */

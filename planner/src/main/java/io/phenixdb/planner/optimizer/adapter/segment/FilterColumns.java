@@ -8,8 +8,8 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of a table that the filter inside of a search reads. They stand behind the columns of
- * the search's input. Confined to one lowering.
+ * The table columns that a search's filter reads. They follow the columns of the search's input.
+ * Confined to one lowering.
  */
 public final class FilterColumns {
   private final int inputWidth;

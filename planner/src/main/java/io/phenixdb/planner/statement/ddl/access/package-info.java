@@ -1,5 +1,5 @@
 /**
- * Who may do what: roles, privileges, owners and row policies.
+ * Access control: roles, privileges, owners and row policies.
  *
  * <p>Internal: not part of the public API.
  */

@@ -3,9 +3,8 @@ package io.phenixdb.storage.index.pgm.dense;
 import io.phenixdb.storage.index.pgm.SearchGuard;
 
 /**
- * A graph's edges by target, with the vertices renumbered by descending out-degree. What is asked
- * most often about the vertices that edges come from so lies together in a small part of memory,
- * where the processor's caches keep it.
+ * A graph's edges by target, with the vertices renumbered by descending out-degree. The values of
+ * the most frequent source vertices are therefore adjacent, and stay in the CPU cache.
  *
  * @param order by new number the vertex; not to be written
  * @param outDegrees by new number how many edges leave the vertex; not to be written

@@ -4,10 +4,9 @@ import io.phenixdb.storage.index.pgm.SearchGuard;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The vertices of a graph in parts of about as much work each, for several threads. The parts
- * depend on the graph alone, so that what is summed up part by part is the same however many
- * threads there are. Tells its guard how many vertices are done. Used by one thread; the parts run
- * on several.
+ * Partitions the vertices of a graph into parts of similar work, and reports progress to a guard.
+ * The parts depend only on the graph, so sums do not depend on the number of threads. Used by one
+ * thread; the parts run on several.
  */
 public final class VertexParts {
   /** Vertices and edges of a part: for most algorithms less than a millisecond. */

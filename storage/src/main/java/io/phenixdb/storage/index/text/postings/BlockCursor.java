@@ -6,8 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Reads a word's list of documents in a {@link IndexSegment}, but only the blocks in which a
- * document is asked for. Goes forward alone. Confined to one thread.
+ * A forward cursor over a posting list of an {@link IndexSegment}, which decodes only the blocks
+ * that it needs. Confined to one thread.
  */
 final class BlockCursor {
   /** Of a document: its distance and its frequency. */

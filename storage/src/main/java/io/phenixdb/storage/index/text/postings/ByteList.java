@@ -3,8 +3,9 @@ package io.phenixdb.storage.index.text.postings;
 import java.util.Arrays;
 
 /**
- * Bytes and unsigned LEB128 numbers, one after the other. Confined to one writer; whoever has taken
- * {@link #array} and {@link #size} under its lock may read so far for ever.
+ * An append-only list of bytes and unsigned LEB128 numbers. Confined to one writer. A reader that
+ * has taken {@link #array} and {@link #size} under the writer's lock may read that prefix without
+ * it.
  */
 final class ByteList {
   private byte[] bytes;
