@@ -6,7 +6,6 @@ import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
@@ -79,11 +78,34 @@ final class Nodes {
   static Nodes read(StructureReader in) {
     Nodes nodes = new Nodes();
     long[] batch = new long[4096];
+    long maxRowId = 0;
     for (int left = in.readInt(0, NodeKey.MAX_NODES); left > 0; left -= batch.length) {
       int count = Math.min(left, batch.length);
       in.readLongs(batch, count);
-      Arrays.stream(batch, 0, count).forEach(nodes::add);
+      for (int i = 0; i < count; i++) {
+        nodes.rowIds.set(nodes.count(), batch[i]);
+        maxRowId = Math.max(maxRowId, batch[i]);
+      }
     }
+    nodes.mapRows(maxRowId);
     return nodes;
+  }
+
+  /** Fills {@link #byRow}. Dense row ids are sorted first, which avoids most cache misses. */
+  private void mapRows(long maxRowId) {
+    int[] nodesPlusOne = new int[(int) Math.min(maxRowId, 2L * count()) + 1];
+    for (int node = 0, count = count(); node < count; node++) {
+      long rowId = rowId(node);
+      if (rowId >= nodesPlusOne.length) {
+        byRow.put(rowId, node);
+      } else if (rowId != VectorStore.EMPTY) {
+        nodesPlusOne[(int) rowId] = node + 1;
+      }
+    }
+    for (int rowId = 0; rowId < nodesPlusOne.length; rowId++) {
+      if (nodesPlusOne[rowId] != 0) {
+        byRow.put(rowId, nodesPlusOne[rowId] - 1);
+      }
+    }
   }
 }

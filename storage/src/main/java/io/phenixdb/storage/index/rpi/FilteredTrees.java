@@ -137,6 +137,9 @@ final class FilteredTrees {
       }
       InnerNode rest = inner.with(children.toArray(Node[]::new), positions);
       bytes += rest.memoryBytes();
+      if (rest.codes() != null) {
+        bytes -= rest.transposed().memoryBytes(); // Searches route by the codes alone.
+      }
       return rest;
     }
   }

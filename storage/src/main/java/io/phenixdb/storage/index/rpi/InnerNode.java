@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param centroid mean of the children's centroids
  * @param centroids the children's
- * @param transposed the same 16 by 16, each {@code float[dimension * 16]}, component-major, so that
- *     one pass computes 16 distances; lanes without a child lie far away
+ * @param transposed the same for routing without codes
  * @param children as many as there are
  * @param leaves a bit for each child that is a leaf
  * @param codes of the children's centroids, null while the tree is being built and where the
@@ -21,15 +20,13 @@ record InnerNode(
     int id,
     float[] centroid,
     float[][] centroids,
-    float[][] transposed,
+    TransposedCentroids transposed,
     Node[] children,
     long leaves,
     @Nullable ChildCodes codes)
     implements Node {
   /** Most children: the codes of one block. */
   static final int MAX_CHILDREN = VectorKernels.BLOCK;
-
-  private static final int LANES = VectorKernels.CENTROIDS;
 
   /** A coordinate that no data reaches and whose square is still finite. */
   static final float FAR = 1e15f;
@@ -54,7 +51,7 @@ record InnerNode(
       }
     }
     return new InnerNode(
-        id, mean, centroids, transpose(centroids), children, leaves(children), null);
+        id, mean, centroids, new TransposedCentroids(centroids), children, leaves(children), null);
   }
 
   /**
@@ -71,7 +68,7 @@ record InnerNode(
         id,
         centroid,
         theirs,
-        codes == null ? transpose(theirs) : new float[0][],
+        new TransposedCentroids(theirs),
         some,
         leaves(some),
         codes == null ? null : codes.only(positions, some.length));
@@ -87,25 +84,6 @@ record InnerNode(
       leaves |= children[child] instanceof Leaf ? 1L << child : 0;
     }
     return leaves;
-  }
-
-  /** Vectors of one dimension, 16 by 16, component-major. */
-  static float[][] transpose(float[][] vectors) {
-    int dimension = vectors[0].length;
-    float[][] transposed = new float[Math.ceilDiv(vectors.length, LANES)][dimension * LANES];
-    for (float[] group : transposed) {
-      Arrays.fill(group, FAR);
-    }
-    for (int i = 0; i < vectors.length; i++) {
-      place(vectors[i], transposed[i / LANES], i % LANES);
-    }
-    return transposed;
-  }
-
-  private static void place(float[] vector, float[] group, int lane) {
-    for (int i = 0; i < vector.length; i++) {
-      group[i * LANES + lane] = vector[i];
-    }
   }
 
   /** Where the child with the number is. */
@@ -129,11 +107,14 @@ record InnerNode(
     }
     float[][] moved = centroids.clone();
     moved[position] = child.centroid();
-    float[][] groups = transposed.clone();
-    groups[position / LANES] = groups[position / LANES].clone();
-    place(child.centroid(), groups[position / LANES], position % LANES);
     return new InnerNode(
-        id, centroid, moved, groups, copy, newLeaves, encoding.codes(centroid, moved));
+        id,
+        centroid,
+        moved,
+        new TransposedCentroids(moved),
+        copy,
+        newLeaves,
+        encoding.codes(centroid, moved));
   }
 
   /** The children with a new version of one of them, and one more. */
@@ -156,7 +137,8 @@ record InnerNode(
 
   long memoryBytes() {
     return 96L
-        + (transposed.length * LANES + 1L) * centroid.length * 4
+        + transposed.memoryBytes()
+        + centroid.length * 4L
         + children.length * 8L
         + (codes == null ? 0 : codes.memoryBytes());
   }

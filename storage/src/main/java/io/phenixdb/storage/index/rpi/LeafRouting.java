@@ -221,7 +221,7 @@ final class LeafRouting {
   }
 
   private void measureChildren(InnerNode node, float[] image, int offset) {
-    float[][] groups = node.transposed();
+    float[][] groups = node.transposed().groups();
     for (int group = 0; group < groups.length; group++) {
       KERNELS.route(image, offset, groups[group], dimension, lanes);
       System.arraycopy(lanes, 0, distances, group * lanes.length, lanes.length);

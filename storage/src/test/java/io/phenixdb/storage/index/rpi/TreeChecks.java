@@ -57,7 +57,7 @@ final class TreeChecks {
           assertEquals(leaf, (inner.leaves() >>> child & 1) == 1);
           for (int i = 0; i < centroid.length; i++) {
             int lane = child % VectorKernels.CENTROIDS;
-            float[] group = inner.transposed()[child / VectorKernels.CENTROIDS];
+            float[] group = inner.transposed().groups()[child / VectorKernels.CENTROIDS];
             assertEquals(centroid[i], group[i * VectorKernels.CENTROIDS + lane], 0f);
           }
           leaves += check(inner.children()[child], index, seen, ids);
