@@ -59,6 +59,7 @@ import io.phenixdb.executor.system.SystemTableProvider;
 import io.phenixdb.executor.system.TuningRows;
 import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.planner.CalcitePlanner;
+import io.phenixdb.planner.PlannerPreload;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -126,7 +127,9 @@ public final class EmbeddedDatabase implements Database {
   public static Database open(DatabaseOptions options) {
     StorageOptions storage =
         options.storage().with(options.storage().hotMemory().sharedBy(new HotShare()));
-    return over(DatabaseFiles.open(storage), new DatabaseOptions(storage, options.memoryBytes()));
+    return over(
+        PlannerPreload.during(() -> DatabaseFiles.open(storage)),
+        new DatabaseOptions(storage, options.memoryBytes()));
   }
 
   /** The database of an engine that was opened with the same options; it closes the engine. */
