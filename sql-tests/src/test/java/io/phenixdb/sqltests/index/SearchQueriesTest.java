@@ -3,6 +3,8 @@ package io.phenixdb.sqltests.index;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,26 +13,44 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** At accuracy 100, random searches give the rows that sorting without an index gives. */
 @Tag("long")
 class SearchQueriesTest {
   @TempDir private Path folder;
 
+  enum Layout {
+    PLAIN(""),
+    SHARDED("DISTRIBUTED BY (id)"),
+    ENCRYPTED_WITH_HISTORY("WITH SYSTEM VERSIONING");
+
+    private final String tableOptions;
+
+    Layout(String tableOptions) {
+      this.tableOptions = tableOptions;
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void searchesEqualScans(boolean sharded) throws SQLException {
+  @EnumSource
+  void searchesEqualScans(Layout layout) throws SQLException, IOException {
     SearchQueries queries =
-        new SearchQueries(Long.getLong("phenix.test.seed", 1) + (sharded ? 1 : 0));
-    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder)) {
-      if (sharded) {
+        new SearchQueries(Long.getLong("phenix.test.seed", 1) + layout.name().hashCode());
+    String url = "jdbc:phenix:" + folder.resolve("database");
+    if (layout == Layout.ENCRYPTED_WITH_HISTORY) {
+      url += ";encryptionKey=" + Files.writeString(folder.resolve("key"), "5a".repeat(32));
+    }
+    try (Connection connection = DriverManager.getConnection(url)) {
+      if (layout == Layout.SHARDED) {
         Sql.execute(connection, "ALTER DATABASE ADD SHARDS 3");
       }
-      Sql.execute(
-          connection, SearchQueries.schema(4_000, 100, sharded ? "DISTRIBUTED BY (id)" : ""));
+      Sql.execute(connection, SearchQueries.schema(4_000, 100, layout.tableOptions));
       compare(connection, queries);
-      Sql.execute(connection, "CHECKPOINT;\nDELETE FROM chunk WHERE id % 9 = 7;\nSET ROLE ann");
+      Sql.execute(connection, "CHECKPOINT");
+    }
+    try (Connection connection = DriverManager.getConnection(url)) {
+      Sql.execute(connection, "DELETE FROM chunk WHERE id % 9 = 7;\nSET ROLE ann");
       compare(connection, queries);
       Sql.execute(connection, "RESET ROLE");
       connection.setAutoCommit(false);
