@@ -19,7 +19,9 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
+import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
+import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -60,6 +62,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.runtime.schedule.Turns;
+import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -67,6 +70,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
+import org.apache.calcite.rel.metadata.RelMetadataQuery;
+import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -161,6 +167,24 @@ public final class CalcitePlanner implements StatementPlanner {
       Turns renewal) {
     boolean holdsIn(PlanningContext context) {
       return reads.holdIn(context.catalog()) && stillFits(magnitudes, context);
+    }
+  }
+
+  /** See {@link PlannerPreload}. */
+  static void initializeClasses() {
+    var _ = PhenixParser.parseStatement("SELECT a FROM t WHERE b = ? ORDER BY c LIMIT 1");
+    try {
+      for (Class<?> type :
+          List.of(
+              Registry.class,
+              CoreRules.class,
+              QueryOptimizer.class,
+              DefaultRelMetadataProvider.class,
+              RelMetadataQuery.class)) {
+        MethodHandles.lookup().ensureInitialized(type);
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -1,15 +1,8 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.planner.logical.operator.Registry;
-import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
-import java.lang.invoke.MethodHandles;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
-import org.apache.calcite.rel.metadata.RelMetadataQuery;
-import org.apache.calcite.rel.rules.CoreRules;
 
 /**
  * Initializes the planner's largest classes on another thread while the first database of a process
@@ -38,18 +31,7 @@ public final class PlannerPreload {
 
   private static void load() {
     try {
-      var _ = CalcitePlanner.parameterCount("SELECT a FROM t WHERE b = ? ORDER BY c LIMIT 1");
-      for (Class<?> type :
-          List.of(
-              Registry.class,
-              CoreRules.class,
-              QueryOptimizer.class,
-              DefaultRelMetadataProvider.class,
-              RelMetadataQuery.class)) {
-        MethodHandles.lookup().ensureInitialized(type);
-      }
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
+      CalcitePlanner.initializeClasses();
     } finally {
       DONE.complete(true);
     }
