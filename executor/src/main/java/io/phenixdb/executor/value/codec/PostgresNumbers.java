@@ -27,6 +27,15 @@ public final class PostgresNumbers {
         : of(Float.toString(value), LARGEST_FLOAT);
   }
 
+  /** Appends the text of a REAL. */
+  static void append(StringBuilder text, float value) {
+    if (Math.abs(value) >= 1e-3f && Math.abs(value) < 1) {
+      text.append(value); // Java writes these alike.
+    } else {
+      text.append(of(value));
+    }
+  }
+
   private static boolean isNegativeZero(double value) {
     return value == 0 && 1 / value < 0;
   }

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * 02:00:00}.
  */
 public final class ValueText {
-  /** As in {@code -1.17549435e-38} and {@code -0.000123456784}. */
-  private static final int MAX_FLOAT_CHARS = 15;
-
   private ValueText() {}
 
   /** Gives the storage engine the texts for its messages. */
@@ -135,24 +132,18 @@ public final class ValueText {
       }
       return digits.toString();
     }
-    byte[] text = new byte[(MAX_FLOAT_CHARS + 1) * values.length + 2];
-    int end = 0;
-    text[end++] = '[';
-    for (float value : values) {
-      if (end > 1) {
-        text[end++] = ',';
+    StringBuilder text = new StringBuilder(13 * values.length + 2).append('[');
+    for (int i = 0; i < values.length; i++) {
+      if (i > 0) {
+        text.append(',');
       }
-      if (FractionText.covers(value)) {
-        end = FractionText.write(value, text, end);
+      if (dialect.isPostgres()) {
+        PostgresNumbers.append(text, values[i]);
       } else {
-        String number = dialect.isPostgres() ? PostgresNumbers.of(value) : Float.toString(value);
-        for (int i = 0; i < number.length(); i++) {
-          text[end++] = (byte) number.charAt(i);
-        }
+        text.append(values[i]);
       }
     }
-    text[end++] = ']';
-    return new String(text, 0, end, StandardCharsets.ISO_8859_1);
+    return text.append(']').toString();
   }
 
   private static String array(DataType component, @Nullable Object[] values, TextOutput output) {
