@@ -170,7 +170,7 @@ public final class CalcitePlanner implements StatementPlanner {
     }
   }
 
-  /** See {@link PlannerPreload}. */
+  /** See {@link PlannerPreload}. The sample statement only loads the parser's classes. */
   static void initializeClasses() {
     var _ = PhenixParser.parseStatement("SELECT a FROM t WHERE b = ? ORDER BY c LIMIT 1");
     try {

@@ -47,10 +47,7 @@ class SearchQueriesTest {
       }
       Sql.execute(connection, SearchQueries.schema(4_000, 100, layout.tableOptions));
       compare(connection, queries);
-      Sql.execute(connection, "CHECKPOINT");
-    }
-    try (Connection connection = DriverManager.getConnection(url)) {
-      Sql.execute(connection, "DELETE FROM chunk WHERE id % 9 = 7;\nSET ROLE ann");
+      Sql.execute(connection, "CHECKPOINT;\nDELETE FROM chunk WHERE id % 9 = 7;\nSET ROLE ann");
       compare(connection, queries);
       Sql.execute(connection, "RESET ROLE");
       connection.setAutoCommit(false);
@@ -59,6 +56,9 @@ class SearchQueriesTest {
           "UPDATE chunk SET doc = doc + 1, e = CASE WHEN id <> 50 THEN e END WHERE id % 25 = 0");
       compare(connection, queries);
       connection.rollback();
+    }
+    try (Connection restarted = DriverManager.getConnection(url)) {
+      compare(restarted, queries);
     }
   }
 
