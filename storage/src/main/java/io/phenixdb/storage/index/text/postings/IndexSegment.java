@@ -22,6 +22,8 @@ final class IndexSegment implements PartView {
   /** Words with a hopeless beginning after which a search for the last of them pays. */
   private static final int WORDS_BEFORE_A_JUMP = 2 * PartWriter.BLOCK;
 
+  private static final int RECENT_LOOKUPS = 32;
+
   private final Words words;
 
   /** For each block of words, the {@link #prefix} of its first one. */
@@ -37,6 +39,14 @@ final class IndexSegment implements PartView {
 
   /** Of the long lists that were searched, by where they begin. */
   private final Map<Long, PostingBlocks> keptBlocks = new ConcurrentHashMap<>();
+
+  /**
+   * The latest lookups by hash code: a query looks its words up to weigh them, and again to search.
+   * Races are harmless, because the entries are immutable.
+   */
+  private final @Nullable Lookup[] recent = new Lookup[RECENT_LOOKUPS];
+
+  private record Lookup(String word, @Nullable Term term) {}
 
   /**
    * The dictionary, as {@link PartWriter} writes it.
@@ -165,26 +175,24 @@ final class IndexSegment implements PartView {
 
   @Override
   public @Nullable WordPostings find(String word, boolean withPositions) {
-    TermCursor cursor = at(word);
-    return cursor == null ? null : cursor.postings(withPositions);
+    return at(word) instanceof Term term ? term.postings(withPositions) : null;
   }
 
-  @Nullable TermCursor at(String word) {
-    byte[] wanted = word.getBytes(StandardCharsets.UTF_8);
-    TermCursor cursor = near(wanted);
-    while (cursor.next()) {
-      int order = cursor.compareTo(wanted);
-      if (order >= 0) {
-        return order == 0 ? cursor : null;
-      }
+  /** The entry of a word, or null. */
+  @Nullable Term at(String word) {
+    int place = word.hashCode() & recent.length - 1;
+    Lookup known = recent[place];
+    if (known == null || !known.word.equals(word)) {
+      byte[] wanted = word.getBytes(StandardCharsets.UTF_8);
+      known = new Lookup(word, near(wanted).find(wanted));
+      recent[place] = known;
     }
-    return null;
+    return known.term;
   }
 
   /** How many documents have a word. */
   int count(String word) {
-    TermCursor cursor = at(word);
-    return cursor == null ? 0 : cursor.count();
+    return at(word) instanceof Term term ? term.count() : 0;
   }
 
   @Override
@@ -194,7 +202,7 @@ final class IndexSegment implements PartView {
     TermCursor cursor = near(wanted);
     while (cursor.next()) {
       if (cursor.startsWith(wanted)) {
-        found.add(cursor.postings(false));
+        found.add(cursor.term().postings(false));
       } else if (cursor.compareTo(wanted) > 0) {
         break;
       }
@@ -217,7 +225,7 @@ final class IndexSegment implements PartView {
   }
 
   /** Passes over the words with a hopeless beginning, and over whole blocks of them. */
-  private void forEach(Spellings spellings, Consumer<TermCursor> found) {
+  private void forEach(Spellings spellings, Consumer<Term> found) {
     int hopeless = Spellings.HOPEFUL;
     int passed = 0;
     TermCursor cursor = cursor();
@@ -226,7 +234,7 @@ final class IndexSegment implements PartView {
         passed = 0;
         hopeless = spellings.hopelessLength(cursor.word(), cursor.wordLength());
         if (hopeless == Spellings.HOPEFUL && spellings.has(cursor.word(), cursor.wordLength())) {
-          found.accept(cursor);
+          found.accept(cursor.term());
         }
       } else if (++passed == WORDS_BEFORE_A_JUMP) {
         byte[] start = Arrays.copyOf(cursor.word(), hopeless);
@@ -241,14 +249,13 @@ final class IndexSegment implements PartView {
   }
 
   /** The documents with a word, for a search that skips. */
-  BlockCursor blocks(TermCursor cursor, WordScore score) {
-    Function<Long, PostingBlocks> read =
-        start -> new PostingBlocks(cursor.postings(false), lengths);
+  BlockCursor blocks(Term term, WordScore score) {
+    Function<Long, PostingBlocks> read = _ -> new PostingBlocks(term.postings(false), lengths);
     PostingBlocks blocks =
-        cursor.count() < LEAST_WITH_KEPT_BLOCKS
-            ? read.apply(cursor.documentsAt())
-            : keptBlocks.computeIfAbsent(cursor.documentsAt(), read);
-    return new BlockCursor(documents.asSlice(cursor.documentsAt()), blocks, lengths, score);
+        term.count() < LEAST_WITH_KEPT_BLOCKS
+            ? read.apply(term.documentsAt())
+            : keptBlocks.computeIfAbsent(term.documentsAt(), read);
+    return new BlockCursor(documents.asSlice(term.documentsAt()), blocks, lengths, score);
   }
 
   /** Bytes of the heap. */

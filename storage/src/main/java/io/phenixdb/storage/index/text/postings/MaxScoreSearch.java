@@ -71,11 +71,11 @@ final class MaxScoreSearch {
 
   /** Adds all documents of a part whose scores suffice. */
   void run(IndexSegment part, PartSearch.Hits hits) {
-    @Nullable TermCursor[] terms = new TermCursor[words.size()];
+    @Nullable Term[] terms = new Term[words.size()];
     long postings = 0;
     for (int i = 0; i < terms.length; i++) {
       terms[i] = part.at(words.get(i));
-      postings += terms[i] instanceof TermCursor term ? term.count() : 0;
+      postings += terms[i] instanceof Term term ? term.count() : 0;
     }
     if (postings > part.documents() / SPARSE) {
       runWindows(part, terms, hits);
@@ -84,11 +84,11 @@ final class MaxScoreSearch {
     }
   }
 
-  private void runWindows(IndexSegment part, @Nullable TermCursor[] terms, PartSearch.Hits hits) {
+  private void runWindows(IndexSegment part, @Nullable Term[] terms, PartSearch.Hits hits) {
     scores = scores.length == 0 ? new double[WINDOW] : scores;
     int count = 0;
     for (int i = 0; i < terms.length; i++) {
-      if (terms[i] instanceof TermCursor term) {
+      if (terms[i] instanceof Term term) {
         cursors[count++] = part.blocks(term, wordScores.get(i));
       }
     }

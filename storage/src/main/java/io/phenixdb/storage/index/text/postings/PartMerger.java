@@ -126,7 +126,7 @@ final class PartMerger {
   }
 
   private void append(Source source) {
-    PostingCursor cursor = new PostingCursor(source.words.postings(true));
+    PostingCursor cursor = new PostingCursor(source.words.term().postings(true));
     for (int at = cursor.next(); at != PostingCursor.END; at = cursor.next()) {
       int document = source.numbers[at];
       if (document < 0) {

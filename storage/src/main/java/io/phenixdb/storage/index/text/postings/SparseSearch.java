@@ -45,7 +45,7 @@ final class SparseSearch {
       }
     }
 
-    void read(@Nullable TermCursor term) {
+    void read(@Nullable Term term) {
       count = term == null ? 0 : term.count();
       if (documents.length < count) {
         documents = new int[count + count / 4];
@@ -67,7 +67,7 @@ final class SparseSearch {
   }
 
   /** Adds all documents whose scores suffice. */
-  void run(IndexSegment part, @Nullable TermCursor[] terms, PartSearch.Hits hits) {
+  void run(IndexSegment part, @Nullable Term[] terms, PartSearch.Hits hits) {
     lengths = part.lengths();
     int marked = 0;
     for (int i = 0; i < words.length; i++) {

@@ -1,9 +1,7 @@
 package io.phenixdb.storage.index.text.postings;
 
-import io.phenixdb.storage.index.text.postings.WordPostings.Bytes;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the dictionary of a {@link IndexSegment} in its order. Confined to one thread. */
 final class TermCursor {
@@ -37,8 +35,6 @@ final class TermCursor {
     if (at == dictionary.length) {
       return false;
     }
-    documentsAt += documentsLength;
-    positionsAt += positionsLength;
     int shared = number();
     int more = number();
     // The first word of a block is written whole.
@@ -49,11 +45,44 @@ final class TermCursor {
       word = Arrays.copyOf(word, Math.max(wordLength, 2 * word.length));
     }
     System.arraycopy(dictionary, at, word, shared, more);
-    at += more;
+    readEntry(more);
+    return true;
+  }
+
+  /**
+   * The entry of a word, or null if the block at whose start this cursor stands lacks it. The
+   * front-coded words are compared in place, and the cursor cannot be used afterwards.
+   */
+  @Nullable Term find(byte[] wanted) {
+    // The bytes that the previous word shares with the wanted one.
+    int matched = 0;
+    for (int i = 0; i < PartWriter.BLOCK && at < dictionary.length; i++) {
+      int shared = number();
+      int length = shared + number();
+      int start = at - shared;
+      readEntry(length - shared);
+      if (shared < matched) {
+        return null;
+      } else if (shared == matched) {
+        int most = Math.min(length, wanted.length);
+        while (matched < most && dictionary[start + matched] == wanted[matched]) {
+          matched++;
+        }
+        if (matched == wanted.length) {
+          return matched == length ? term() : null;
+        }
+      }
+    }
+    return null;
+  }
+
+  private void readEntry(int suffixLength) {
+    at += suffixLength;
+    documentsAt += documentsLength;
+    positionsAt += positionsLength;
     count = number();
     documentsLength = number();
     positionsLength = number();
-    return true;
   }
 
   private int number() {
@@ -95,34 +124,8 @@ final class TermCursor {
     return sharedLength;
   }
 
-  /** Where its list begins among those of all words. */
-  long documentsAt() {
-    return documentsAt;
-  }
-
-  /** How many documents have the word. */
-  int count() {
-    return count;
-  }
-
-  /** Decodes the word's list into arrays of {@link #count} elements. */
-  void read(int[] documents, int[] frequencies) {
-    byte[] list = new byte[documentsLength];
-    MemorySegment.copy(
-        part.documentBytes(), ValueLayout.JAVA_BYTE, documentsAt, list, 0, list.length);
-    var _ = PostingCursor.read(list, list.length, -1, documents, frequencies);
-  }
-
-  WordPostings postings(boolean withPositions) {
-    return new WordPostings(
-        count,
-        copy(part.documentBytes(), documentsAt, documentsLength),
-        withPositions ? copy(part.positionBytes(), positionsAt, positionsLength) : Bytes.NONE);
-  }
-
-  private static Bytes copy(MemorySegment from, long at, int length) {
-    byte[] bytes = new byte[length];
-    MemorySegment.copy(from, ValueLayout.JAVA_BYTE, at, bytes, 0, length);
-    return new Bytes(bytes, 0, length);
+  /** The entry of the current word. */
+  Term term() {
+    return new Term(part, count, documentsAt, documentsLength, positionsAt, positionsLength);
   }
 }

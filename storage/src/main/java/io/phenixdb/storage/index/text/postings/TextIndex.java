@@ -138,9 +138,11 @@ public final class TextIndex {
     PartSearch latest;
     synchronized (lock) {
       frozen = parts;
-      latest = new PartSearch(fresh, query, weights);
+      latest = fresh.documents() == 0 ? null : new PartSearch(fresh, query, weights);
     }
-    latest.run(hits.apply(latest.rows()));
+    if (latest != null) {
+      latest.run(hits.apply(latest.rows()));
+    }
     for (Part part : frozen) {
       if (skipping == null) {
         new PartSearch(part.rows, query, weights).run(hits.apply(part.rows.rows()));

@@ -46,7 +46,7 @@ public final class WordDigest {
     TermCursor words = part.cursor();
     while (words.next()) {
       int hash = hash(words.word(), words.wordLength());
-      PostingCursor cursor = new PostingCursor(words.postings(true));
+      PostingCursor cursor = new PostingCursor(words.term().postings(true));
       for (int at = cursor.next(); at != PostingCursor.END; at = cursor.next()) {
         int frequency = cursor.frequency();
         int[] positions = cursor.positions();

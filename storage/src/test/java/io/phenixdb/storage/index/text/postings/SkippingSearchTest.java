@@ -11,9 +11,12 @@ import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.vector.RowFilter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -96,7 +99,7 @@ class SkippingSearchTest {
       List<Integer> counts = new ArrayList<>();
       for (TermCursor words = part.cursor(); words.next(); ) {
         if (spellings.has(words.word(), words.wordLength())) {
-          counts.add(words.count());
+          counts.add(words.term().count());
         }
       }
       assertEquals(
@@ -106,5 +109,24 @@ class SkippingSearchTest {
       found += counts.size();
     }
     assertTrue(found > 1_000);
+  }
+
+  @Test
+  void aLookupFindsWhatAScanOfTheDictionaryFinds() {
+    for (IndexSegment part : INDEX.frozen()) {
+      Map<String, Term> scanned = new HashMap<>();
+      for (TermCursor words = part.cursor(); words.next(); ) {
+        scanned.put(
+            new String(words.word(), 0, words.wordLength(), StandardCharsets.UTF_8), words.term());
+      }
+      assertTrue(scanned.size() > PartWriter.BLOCK);
+      for (String word : scanned.keySet()) {
+        String stem = word.substring(0, word.length() - 1);
+        for (String near :
+            List.of(word, word, stem, stem + "0", stem + "é", word + "a", "é" + word)) {
+          assertEquals(scanned.get(near), part.at(near), near);
+        }
+      }
+    }
   }
 }
