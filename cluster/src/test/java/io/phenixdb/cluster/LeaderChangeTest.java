@@ -152,4 +152,18 @@ class LeaderChangeTest {
       assertEquals(3, run(stale, "SELECT COUNT(*) FROM cart"));
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLeaderWithoutAQuorumRefusesNewPrimaryConnections(boolean sharded) throws IOException {
+    try (LocalNodes nodes = new LocalNodes(folder, 3, 4096)) {
+      start(nodes, sharded);
+      int leader = nodes.leader();
+      assertEquals("", state(connect(nodes), "SET require_leader = on"));
+      Session late = connect(nodes);
+      nodes.close((leader + 1) % 3);
+      nodes.close((leader + 2) % 3);
+      assertEquals("25006", state(late, "SET require_leader = on"));
+    }
+  }
 }

@@ -35,6 +35,9 @@ public final class ShardFailoverBenchmark implements Benchmark {
 
   private static final String TOUCH = "UPDATE counter SET n = n WHERE id = ";
 
+  /** Ends a connection to the primary, which may change while the cluster recovers. */
+  private static final String LEADER_CHANGED = "57P01";
+
   /** Something that happens to a node. */
   private interface Event {
     void befall(NodeProcess node) throws Exception;
@@ -140,6 +143,10 @@ public final class ShardFailoverBenchmark implements Benchmark {
               && number(admin, "SELECT COUNT(*) FROM sys.shard_replicas WHERE problem IS NULL")
                   == replicas) {
             return leader;
+          }
+        } catch (SQLException e) {
+          if (!LEADER_CHANGED.equals(e.getSQLState())) {
+            throw e;
           }
         }
       }

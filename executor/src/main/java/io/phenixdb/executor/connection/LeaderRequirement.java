@@ -34,7 +34,9 @@ final class LeaderRequirement {
 
   /** Raises 25006 unless this node meets the requirement. */
   void requireLeading() {
-    if (!engine.mayWrite()) {
+    // A leader that was paused or partitioned may learn of its successor while it asks.
+    boolean confirmed = engine.mayWrite() && engine.reachesQuorum();
+    if (!confirmed || !engine.mayWrite()) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION, "this node does not lead the cluster; try the others");
     }

@@ -152,6 +152,10 @@ final class ClusterParticipation {
     return (shared == null || !shared.leader().isEmpty()) && catchUp(CURRENT_MILLIS, PROBE_MILLIS);
   }
 
+  boolean reachesQuorum() {
+    return catchUp(0, PROBE_MILLIS);
+  }
+
   private boolean catchUp(long staleMillis, long timeoutMillis) {
     long now = System.nanoTime();
     Long complete = completeAtNanos.get();

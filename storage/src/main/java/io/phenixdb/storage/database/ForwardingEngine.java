@@ -107,6 +107,11 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public boolean reachesQuorum() {
+    return call(StorageEngine::reachesQuorum);
+  }
+
+  @Override
   public boolean isCurrent() {
     return call(engine -> engine.isCurrent());
   }

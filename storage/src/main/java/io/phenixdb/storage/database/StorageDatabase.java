@@ -296,6 +296,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public boolean reachesQuorum() {
+    return cluster.reachesQuorum();
+  }
+
+  @Override
   public boolean isCurrent() {
     return cluster.isCurrent();
   }

@@ -24,6 +24,12 @@ public interface ClusterControl {
    */
   boolean isCurrent();
 
+  /**
+   * Whether a quorum confirms the term that this node knows; true without a cluster. A deposed
+   * leader gets no confirmation before it has stepped down. Waits up to two seconds.
+   */
+  boolean reachesQuorum();
+
   /** Whether this machine follows its cluster, and what it took to keep it so. */
   NodeRecovery.Health health();
 
