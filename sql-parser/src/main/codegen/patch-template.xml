@@ -85,7 +85,10 @@
         LOOKAHEAD({ getToken(1).kind == ROWS && getToken(2).kind == FROM })
         tableRef = RowsFrom()
     |
-        LOOKAHEAD({ jsonTableAhead() })
+        LOOKAHEAD({ tableFunctionAhead("XMLTABLE") })
+        [ <LATERAL> ] tableRef = XmlTableReference()
+    |
+        LOOKAHEAD({ tableFunctionAhead("JSON_TABLE") })
         [ <LATERAL> ] tableRef = JsonTableReference()
     |
         LOOKAHEAD({ getToken(1).kind == QUOTED_STRING })
@@ -421,6 +424,9 @@
     |
         LOOKAHEAD({ typedTextAhead() })
         e = TypedText()
+    |
+        LOOKAHEAD({ xmlCallAhead() })
+        e = XmlCall()
     |
         LOOKAHEAD(4)
         e = LiteralOrIntervalExpression()

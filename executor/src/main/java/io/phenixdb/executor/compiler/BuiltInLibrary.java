@@ -6,7 +6,9 @@ import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.function.contrib.HstoreFunction;
 import io.phenixdb.executor.function.contrib.LtreeFunction;
 import io.phenixdb.executor.function.contrib.PaillierFunction;
+import io.phenixdb.executor.function.geometry.GeometryFunction;
 import io.phenixdb.executor.function.network.NetworkFunction;
+import io.phenixdb.executor.function.numeric.MoneyFunction;
 import io.phenixdb.executor.function.range.MultirangeFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
 import io.phenixdb.executor.function.row.RowImageFunction;
@@ -15,6 +17,7 @@ import io.phenixdb.executor.function.standard.BitsFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
 import io.phenixdb.executor.function.vector.OpenVectorFunction;
+import io.phenixdb.executor.function.xml.XmlFunction;
 import io.phenixdb.planner.catalog.builtin.FunctionLibrary;
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import java.util.Arrays;
@@ -38,6 +41,9 @@ public final class BuiltInLibrary implements FunctionLibrary {
             RowImageFunction.values(),
             MultirangeFunction.values(),
             LtreeFunction.values(),
+            XmlFunction.values(),
+            MoneyFunction.values(),
+            GeometryFunction.values(),
             ArrayOrderFunction.values(),
             BitsFunction.values(),
             AdministrationFunction.values())

@@ -110,6 +110,7 @@ public final class FunctionOperator extends SqlBinaryOperator {
           Map.entry("*>", "record_image_gt"),
           Map.entry("*>=", "record_image_ge"),
           Map.entry("@", "ltxtq_exec"),
+          Map.entry("~=", "same_figure"),
           Map.entry("<<=", "network_subeq"),
           Map.entry(">>=", "network_supeq"),
           Map.entry("-|-", "range_adjacent"),

@@ -63,11 +63,16 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
   public SqlNode rows(SqlParserPos position) {
     List<SqlNode> items = new ArrayList<>();
     SqlNode from = joined(unnest(document, path, "r0", position), columns, 0, items, position);
+    return lateral(new SqlNodeList(items, position), from, position);
+  }
+
+  /** {@code LATERAL (SELECT items FROM from)}. */
+  static SqlNode lateral(SqlNodeList items, SqlNode from, SqlParserPos position) {
     SqlSelect select =
         new SqlSelect(
             position,
             SqlNodeList.EMPTY,
-            new SqlNodeList(items, position),
+            items,
             from,
             null,
             null,

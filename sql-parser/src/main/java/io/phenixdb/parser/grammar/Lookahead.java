@@ -204,12 +204,26 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return kind(1) == EXCLUDE && kind(2) != USING && kind(2) != LPAREN;
   }
 
-  /** Returns whether JSON_TABLE with its parenthesis begins here, perhaps behind LATERAL. */
-  boolean jsonTableAhead() {
+  /** Returns whether a table function with a syntax of its own is called here. */
+  boolean tableFunctionAhead(String function) {
     int name = kind(1) == LATERAL ? 2 : 1;
     return kind(name + 1) == LPAREN
         && kind(name) != QUOTED_IDENTIFIER
-        && getToken(name).image.equalsIgnoreCase("JSON_TABLE");
+        && getToken(name).image.equalsIgnoreCase(function);
+  }
+
+  /** Returns whether an XML function comes next, in the syntax of SQL/XML. */
+  boolean xmlCallAhead() {
+    if (kind(1) != IDENTIFIER || kind(2) != LPAREN) {
+      return false;
+    }
+    return switch (getToken(1).image.toUpperCase(Locale.ROOT)) {
+      case "XMLELEMENT", "XMLPI" -> kind(3) == NAME;
+      case "XMLPARSE", "XMLSERIALIZE" -> getToken(3).image.matches("(?i)document|content");
+      case "XMLFOREST" -> kind(3) != QUOTED_STRING || kind(4) != COMMA;
+      case "XMLEXISTS" -> true;
+      default -> false;
+    };
   }
 
   /** Returns whether a function that reads files is called here. */

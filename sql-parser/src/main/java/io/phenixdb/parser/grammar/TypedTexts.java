@@ -109,6 +109,7 @@ final class TypedTexts implements GeneratedParserConstants {
           true;
       case "bool", "boolean", "int2", "int4", "int8", "smallint", "int", "integer", "bigint" ->
           true;
+      case "xml", "money", "point", "line", "lseg", "box", "path", "polygon", "circle" -> true;
       case "float4", "float8", "real", "double", "float", "numeric", "decimal", "dec" -> true;
       default -> false;
     };

@@ -209,6 +209,12 @@ final class TypeSamples {
       case LQUERY -> one(name, "*;*{0,};a|b;!a{1,2}", "*.n%d");
       case LTXTQUERY -> one(name, "a;a&b;a & b;!(a|b)", "n%d");
       case REFCURSOR -> one(name, ";a;A", "c%d");
+      case XML -> one(name, ";a;<a/>;<a></a>;<a/><b/>", "<n>%d</n>");
+      case MONEY -> one(name, "0;-0.01;$1,000.00;92233720368547758.07", "%d.25");
+      case POINT -> one(name, "(0,0);(-1e300,Infinity);(NaN,1)", "(%d,0.5)");
+      case POLYGON -> one(name, "((0,0));((0,0),(1,1))", "((0,0),(1,1),(%d,2))");
+      // They are stored as polygons are, and PostgreSQL's dialect does not compare them.
+      case LINE, LSEG, BOX, PATH, CIRCLE -> Stream.empty();
       case PG_LSN ->
           Stream.of(
               of(

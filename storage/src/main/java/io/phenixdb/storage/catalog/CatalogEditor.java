@@ -108,6 +108,7 @@ final class CatalogEditor {
 
   /** Adds or replaces a table, with the current state of its types. */
   void put(TableDefinition written) {
+    TypeUses.refuseRowsOfTables(written, id -> tables.get(id) != null);
     TableDefinition table = TypeUses.current(written, types.byId());
     stored = stored.withTable(table.id(), tables.get(table.id()), table);
     tables = tables.with(table);

@@ -7,6 +7,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /** Keeps columns in step with the types that users have defined. Stateless. */
 final class TypeUses {
@@ -38,6 +39,20 @@ final class TypeUses {
             })
             .toList();
     return table.withColumns(columns);
+  }
+
+  /** Raises 0A000 if the type of a column is the row type of a table. */
+  static void refuseRowsOfTables(TableDefinition table, LongPredicate isTable) {
+    for (ColumnDefinition column : table.columns()) {
+      long used = definedId(column.type());
+      if (used != 0 && isTable.test(used)) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "column "
+                + column.name()
+                + " cannot have the row type of a table; use CREATE TYPE ... AS");
+      }
+    }
   }
 
   /** The id of the defined type that a type is, or is an array of; else 0. */

@@ -28,9 +28,6 @@ final class TypeNames {
 
   private static final Map<String, PostgresType> BY_SQL_NAME = sqlNames();
 
-  /** Types that tools compare with, although no value here has them. */
-  private static final Map<String, Long> WITHOUT_VALUES = Map.of("xml", 142L, "money", 790L);
-
   private final CatalogObjects objects;
   private final SchemaNames schemas;
 
@@ -98,11 +95,7 @@ final class TypeNames {
     Matcher array = ARRAY.matcher(name);
     if (array.matches()) {
       Long element = find(array.group(1));
-      return element == null
-              || ObjectIds.relationOf(element) != 0
-              || WITHOUT_VALUES.containsValue(element)
-          ? null
-          : arrayOf(element);
+      return element == null || ObjectIds.relationOf(element) != 0 ? null : arrayOf(element);
     }
     List<String> parts = ObjectNames.parts(name);
     TypeDefinition type = ObjectNames.find(parts, schemas, objects.catalog()::type);
@@ -122,7 +115,7 @@ final class TypeNames {
         && relation.hasRows()) {
       return relation.typeOid();
     }
-    return last.startsWith("_") ? find(last.substring(1) + "[]") : WITHOUT_VALUES.get(last);
+    return last.startsWith("_") ? find(last.substring(1) + "[]") : null;
   }
 
   private static long arrayOf(long element) {

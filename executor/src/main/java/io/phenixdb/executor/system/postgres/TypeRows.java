@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.system.postgres.TypeFunctions.Use;
+import io.phenixdb.executor.value.codec.ArrayText;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -181,7 +182,7 @@ final class TypeRows {
         "typisdefined",
         true,
         "typdelim",
-        ',',
+        ArrayText.delimiter(type.columnType()),
         "typelem",
         element == null ? 0 : element.oid(),
         "typarray",
@@ -232,7 +233,7 @@ final class TypeRows {
         "typisdefined",
         true,
         "typdelim",
-        ',',
+        element == PostgresType.BOX.oid() ? ArrayText.delimiter(DataType.BOX) : ',',
         "typelem",
         element,
         "typinput",

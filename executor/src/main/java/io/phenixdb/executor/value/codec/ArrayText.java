@@ -12,6 +12,14 @@ import org.jspecify.annotations.Nullable;
 public final class ArrayText {
   private ArrayText() {}
 
+  /** What separates the elements of a type, or of its arrays, in PostgreSQL's form. */
+  public static char delimiter(DataType type) {
+    if (type.component() instanceof DataType component) {
+      return delimiter(component);
+    }
+    return type.equals(DataType.BOX) ? ';' : ',';
+  }
+
   static boolean needsQuotes(String text) {
     if (text.isEmpty()
         || text.equalsIgnoreCase("null")
@@ -46,25 +54,42 @@ public final class ArrayText {
     String body = trimmed.substring(1, trimmed.length() - 1);
     int start = 0;
     while (start <= body.length() && !(out.isEmpty() && body.isBlank())) {
-      int end = endOfElement(body, start, list);
+      int end = endOfElement(body, start, list, list ? ',' : delimiter(type));
       if (end < 0) {
         throw Errors.badText(text, type);
       }
-      out.add(element(body.substring(start, end).strip(), list));
+      out.add(element(trimmed(body.substring(start, end)), list));
       HeapLimits.requireFew(out.size(), "elements in the array");
       start = end + 1;
     }
     return out;
   }
 
-  /** The place of the comma behind an element, or the end; -1 when brackets or quotes are open. */
-  private static int endOfElement(String body, int start, boolean list) {
+  /** An element without the ASCII white space around it, unless a backslash escapes that. */
+  private static String trimmed(String element) {
+    int start = -1;
+    int end = 0;
+    for (int i = 0; i < element.length(); i++) {
+      char c = element.charAt(i);
+      if (" \t\n\013\f\r".indexOf(c) < 0) {
+        start = start < 0 ? i : start;
+        i += c == '\\' && i + 1 < element.length() ? 1 : 0;
+        end = i + 1;
+      }
+    }
+    return element.substring(Math.max(0, start), end);
+  }
+
+  /**
+   * The place of the delimiter behind an element, or the end; -1 when brackets or quotes are open.
+   */
+  private static int endOfElement(String body, int start, boolean list, char delimiter) {
     int depth = 0;
     int i = start;
     boolean blank = true;
     while (i < body.length()) {
       char c = body.charAt(i);
-      if (c == ',' && depth == 0) {
+      if (c == delimiter && depth == 0) {
         return i;
       }
       boolean first = blank || depth > 0;

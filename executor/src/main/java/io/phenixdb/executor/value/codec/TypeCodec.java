@@ -38,6 +38,9 @@ public interface TypeCodec {
       case LTREE, LQUERY, LTXTQUERY -> new LtreeCodec();
       case REFCURSOR -> new CursorNameCodec();
       case PG_LSN -> new LogPositionCodec();
+      case XML -> new XmlCodec();
+      case MONEY -> new MoneyCodec();
+      case POINT, LINE, LSEG, BOX, PATH, POLYGON, CIRCLE -> new GeometryCodec();
     };
   }
 

@@ -148,8 +148,9 @@ public final class ValueText {
 
   private static String array(DataType component, @Nullable Object[] values, TextOutput output) {
     StringBuilder text = new StringBuilder(output.isPostgres() ? "{" : "[");
+    String delimiter = String.valueOf(output.isPostgres() ? ArrayText.delimiter(component) : ',');
     for (int i = 0; i < values.length; i++) {
-      text.append(i == 0 ? "" : ",")
+      text.append(i == 0 ? "" : delimiter)
           .append(values[i] instanceof Object value ? element(component, value, output) : "NULL");
     }
     return text.append(output.isPostgres() ? '}' : ']').toString();
@@ -158,7 +159,7 @@ public final class ValueText {
   private static String element(DataType type, Object value, TextOutput output) {
     String text = of(type, value, output);
     if (output.isPostgres()) {
-      return type.component() == null ? quoted(text) : text;
+      return type.component() == null && ArrayText.delimiter(type) == ',' ? quoted(text) : text;
     }
     return type.layout() == Layout.BYTES && ArrayText.needsQuotes(text)
         ? ArrayText.quote(text)

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,13 @@ import java.util.stream.Stream;
  * once.
  */
 final class Planner {
+  /**
+   * The text of money depends on the source's locale, and the others have no equality by which a
+   * changed row could be found.
+   */
+  private static final Pattern KEPT_AS_TEXT =
+      Pattern.compile("(money|xml|point|line|lseg|box|path|polygon|circle)(\\[])*");
+
   private final Schema schema;
   private final Options options;
   private final SqlConnection trial;
@@ -221,7 +229,7 @@ final class Planner {
     if (options.asText().contains(name)) {
       return column.withType(column.type().asText());
     }
-    if (accepted) {
+    if (accepted && !KEPT_AS_TEXT.matcher(column.type().sql()).matches()) {
       return column;
     }
     String plain = column.type().withoutCollation();

@@ -177,7 +177,7 @@ final class AggregateBinder {
       case "COUNT" -> count();
       case "SUM" -> sum();
       case "AVG" -> average();
-      case "RANGE_AGG", "RANGE_INTERSECT_AGG" ->
+      case "XMLAGG", "RANGE_AGG", "RANGE_INTERSECT_AGG" ->
           binder.call("$" + name, syntax.call(), plain("ARRAY_AGG", arguments));
       case "JSON_AGG", "JSON_AGG_STRICT", "JSONB_AGG_STRICT", "JSONB_AGG", "JSON_ARRAYAGG" ->
           json("_ARRAY_OF", 1);
@@ -294,6 +294,10 @@ final class AggregateBinder {
   }
 
   private RexNode sum() {
+    if (arguments.size() == 1 && Expressions.typeOf(arguments.getFirst()).equals(DataType.MONEY)) {
+      RexNode amount = binder.coercion().convert(arguments.getFirst(), DataType.NUMERIC);
+      return binder.coercion().convert(plain("SUM", List.of(amount)), DataType.MONEY);
+    }
     RexNode sum = plain("SUM", arguments);
     return binder.coercion().dialect().isPostgres()
             && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL

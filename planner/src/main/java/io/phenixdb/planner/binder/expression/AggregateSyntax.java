@@ -35,6 +35,7 @@ public record AggregateSyntax(
     @Nullable SqlNode window) {
   private static final Set<String> COMPOSED =
       Set.of(
+          "XMLAGG",
           "RANGE_AGG",
           "RANGE_INTERSECT_AGG",
           "JSON_AGG_STRICT",

@@ -129,10 +129,16 @@ public final class ColumnReferences {
         && table.isForeign();
   }
 
+  /** Whether a simple name calls a function without parentheses, such as CURRENT_DATE. */
+  public static boolean isFunction(SqlIdentifier name) {
+    return NILADIC.contains(name.getSimple().toUpperCase(Locale.ROOT))
+        && !name.isComponentQuoted(0);
+  }
+
   private Column simple(SqlIdentifier name, Scope scope) {
     String text = name.getSimple();
     String function = text.toUpperCase(Locale.ROOT);
-    if (NILADIC.contains(function) && !name.isComponentQuoted(0)) {
+    if (isFunction(name)) {
       return new Column(text, functions.call(new Call(function, List.of(), name)));
     }
     Column column = unqualified(name, scope);

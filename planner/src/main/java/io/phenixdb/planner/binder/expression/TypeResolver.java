@@ -128,7 +128,7 @@ public final class TypeResolver {
     TypeDefinition defined = context.findType(name.names);
     RelDataType type =
         defined != null ? make.type(defined.type(), false) : make.types().named(name.names);
-    if (type != null) {
+    if (defined != null || (type != null && !isHiddenByTable(type, name, context))) {
       context.note(names -> {
         if (defined != null) {
           names.types.put(name.names, defined);
@@ -136,7 +136,7 @@ public final class TypeResolver {
           names.use(Reference.toBuiltIn(name.names.getLast()));
         }
       });
-      return type;
+      return Objects.requireNonNull(type);
     }
     if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
       context.note(names -> names.types.put(name.names, table));
@@ -160,14 +160,23 @@ public final class TypeResolver {
             "type \"" + String.join(".", name.names) + "\" does not exist");
   }
 
+  /**
+   * Whether a name means the row type of a table. Programs for release 7e9813f1 may name a table
+   * like a type that it did not have, such as {@code line}.
+   */
+  private static boolean isHiddenByTable(
+      RelDataType builtIn, SqlIdentifier name, PlanningContext context) {
+    return TypeMapping.dataType(builtIn).extension() instanceof ExtendedKind kind
+        && kind.needsManifest15()
+        && !context.prefersBuiltIns(name.names)
+        && context.find(name.names, context.catalog()::table) != null;
+  }
+
   /** What to use in place of a type of PostgreSQL that is missing; null for any other name. */
   static @Nullable String replacement(String type) {
     return switch (type) {
-      case "macaddr8", "xml" -> "use VARCHAR";
-      case "money" -> "use NUMERIC(19, 2)";
-
+      case "macaddr8" -> "use VARCHAR";
       case "ts_rewrite" -> "combine queries with ||, && and !!";
-      case "point", "box", "circle", "polygon", "lseg" -> "use columns of type DOUBLE";
       default -> null;
     };
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.expression.AllItems;
+import io.phenixdb.planner.binder.expression.ColumnReferences;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.binder.scope.Column;
@@ -154,7 +155,9 @@ record SelectList(List<Item> items) {
 
   /** The item that a bare name stands for, or null; 42702 if different items have the name. */
   @Nullable RexNode named(SqlNode node) {
-    if (!(node instanceof SqlIdentifier name) || !name.isSimple()) {
+    if (!(node instanceof SqlIdentifier name)
+        || !name.isSimple()
+        || ColumnReferences.isFunction(name)) {
       return null;
     }
     List<RexNode> found =

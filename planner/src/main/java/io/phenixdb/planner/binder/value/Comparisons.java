@@ -9,11 +9,13 @@ import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -34,6 +36,15 @@ import org.jspecify.annotations.Nullable;
  * does, so that a column stays bare for indexes and zone maps. Confined to one statement.
  */
 public final class Comparisons {
+  /** PostgreSQL compares these by a measure such as the area, and our keys by their coordinates. */
+  private static final Set<ExtendedKind> MEASURED =
+      Set.of(
+          ExtendedKind.LINE,
+          ExtendedKind.LSEG,
+          ExtendedKind.BOX,
+          ExtendedKind.PATH,
+          ExtendedKind.CIRCLE);
+
   private final Coercion coercion;
   private final CommonTypes commonTypes;
   private final Expressions make;
@@ -130,6 +141,14 @@ public final class Comparisons {
     RexNode right = beside(givenRight, left);
     DataType first = typeOf(left);
     DataType second = typeOf(right);
+    if (coercion.dialect().isPostgres()
+        && first.extension() instanceof ExtendedKind figure
+        && MEASURED.contains(figure)) {
+      throw StatementErrors.unsupported(
+          place,
+          "comparing values of type " + figure.typeName() + " is not supported",
+          "use ~=, or compare their area, length or npoints");
+    }
     if (first.equals(second) || (Casts.isText(first) && Casts.isText(second))) {
       return padded(left, right);
     }

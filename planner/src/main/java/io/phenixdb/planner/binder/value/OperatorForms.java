@@ -55,13 +55,18 @@ final class OperatorForms {
     forms.put(
         "ARRAYS_OVERLAP",
         (functions, call) -> hasQuery(call) ? functions.call(call.renamed("TSQUERY_AND")) : null);
-    forms.put(
-        "LENGTH",
-        Form.of(
-            1,
-            (functions, call) ->
-                isWords(call.get(0)) ? functions.call(call.renamed("$TS_LENGTH")) : null));
+    forms.put("LENGTH", OperatorForms::length);
     forms.put("JSON_PATH_MATCHED", Form.of(2, OperatorForms::matches));
+  }
+
+  /** With an encoding as its second argument, it counts the characters of bytes. */
+  private static @Nullable RexNode length(Functions functions, Call call) {
+    if (call.size() == 2 && call.type(0).kind() == TypeKind.VARBINARY) {
+      return functions.declared(call.to(call.name(), functions.call(call.renamed("CONVERT_FROM"))));
+    }
+    return call.size() == 1 && isWords(call.get(0))
+        ? functions.call(call.renamed("$TS_LENGTH"))
+        : null;
   }
 
   /** Two string literals of digits are bit strings. */
@@ -218,6 +223,9 @@ final class OperatorForms {
         functions.coercion().assign(call.get(1), make.type(DataType.INTEGER, false), call.place());
     if (Casts.isText(call.type(0)) && position.equals(make.integer(0))) {
       return functions.call(call.to("LEFT", container, make.integer(1)));
+    }
+    if (call.type(0).is(ExtendedKind.POINT)) {
+      return functions.call(call.to("$POINT_COORDINATE", container, position));
     }
     if (call.type(0).kind() == TypeKind.VECTOR) {
       container = functions.coercion().convert(container, DataType.array(DataType.REAL));

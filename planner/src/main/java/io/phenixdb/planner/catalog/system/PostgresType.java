@@ -88,7 +88,16 @@ public enum PostgresType {
   LQUERY(16013, 16014, -1, 'U', "lquery", DataType.LQUERY),
   LTXTQUERY(16015, 16016, -1, 'U', "ltxtquery", DataType.LTXTQUERY),
   REFCURSOR(1790, 2201, -1, 'U', "refcursor", DataType.REFCURSOR),
-  PG_LSN(3220, 3221, 8, 'U', "pg_lsn", DataType.PG_LSN);
+  PG_LSN(3220, 3221, 8, 'U', "pg_lsn", DataType.PG_LSN),
+  XML(142, 143, -1, 'U', "xml", DataType.XML),
+  MONEY(790, 791, 8, 'N', "money", DataType.MONEY),
+  POINT(600, 1017, 16, 'G', "point", DataType.POINT),
+  LINE(628, 629, 24, 'G', "line", DataType.LINE),
+  LSEG(601, 1018, 32, 'G', "lseg", DataType.LSEG),
+  BOX(603, 1020, 32, 'G', "box", DataType.BOX),
+  PATH(602, 1019, -1, 'G', "path", DataType.PATH),
+  POLYGON(604, 1027, -1, 'G', "polygon", DataType.POLYGON),
+  CIRCLE(718, 719, 24, 'G', "circle", DataType.CIRCLE);
 
   /** The modifier of a type without parameters. */
   public static final int NO_MODIFIER = -1;

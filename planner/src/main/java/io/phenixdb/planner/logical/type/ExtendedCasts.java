@@ -20,6 +20,9 @@ final class ExtendedCasts {
   private static final Predicate<DataType> VECTORS =
       FLOATS.or(HALVES).or(kind(ExtendedKind.SPARSEVEC));
 
+  private static final Predicate<DataType> EXACT =
+      type -> type.isNumeric() && type.layout() != Layout.DOUBLE;
+
   /** The first row that fits decides. */
   private static final List<Row> ROWS =
       List.of(
@@ -33,6 +36,11 @@ final class ExtendedCasts {
           new Row(
               kind(TypeKind.JSON),
               kind(ExtendedKind.NUMERIC).or(kind(ExtendedKind.INTERVAL)).or(VECTORS),
+              CastContext.ASSIGNMENT),
+          new Row(EXACT, kind(ExtendedKind.MONEY), CastContext.ASSIGNMENT),
+          new Row(
+              kind(ExtendedKind.MONEY),
+              EXACT.and(type -> !Casts.isInteger(type)),
               CastContext.ASSIGNMENT),
           new Row(kind(ExtendedKind.HSTORE), kind(TypeKind.JSON), CastContext.EXPLICIT),
           new Row(kind(ExtendedKind.CIDR), kind(ExtendedKind.INET), CastContext.IMPLICIT),

@@ -91,6 +91,15 @@ public record DataType(
   public static final DataType PG_LSN = of(ExtendedKind.PG_LSN);
   public static final DataType INET = of(ExtendedKind.INET);
   public static final DataType CIDR = of(ExtendedKind.CIDR);
+  public static final DataType XML = of(ExtendedKind.XML);
+  public static final DataType MONEY = of(ExtendedKind.MONEY);
+  public static final DataType POINT = of(ExtendedKind.POINT);
+  public static final DataType LINE = of(ExtendedKind.LINE);
+  public static final DataType LSEG = of(ExtendedKind.LSEG);
+  public static final DataType BOX = of(ExtendedKind.BOX);
+  public static final DataType PATH = of(ExtendedKind.PATH);
+  public static final DataType POLYGON = of(ExtendedKind.POLYGON);
+  public static final DataType CIRCLE = of(ExtendedKind.CIRCLE);
   public static final DataType MACADDR = of(ExtendedKind.MACADDR);
   public static final DataType TIMETZ = of(ExtendedKind.TIMETZ);
 

@@ -63,7 +63,26 @@ public enum ExtendedKind {
   /** The name of a cursor. */
   REFCURSOR,
   /** A position in a log: an unsigned 64-bit number. */
-  PG_LSN;
+  PG_LSN,
+  /** A well-formed XML document or content fragment. */
+  XML,
+  /** An amount in cents. */
+  MONEY,
+  POINT,
+  /** An infinite line, by the coefficients of its equation. */
+  LINE,
+  /** A line segment. */
+  LSEG,
+  BOX,
+  /** An open or closed sequence of points. */
+  PATH,
+  POLYGON,
+  CIRCLE;
+
+  /** Whether manifests before version 15, and the releases that wrote them, lack it. */
+  public boolean needsManifest15() {
+    return compareTo(TSTZRANGE) > 0;
+  }
 
   /** The type of the ranges of a multirange; null for any other kind. */
   public @Nullable DataType rangeType() {

@@ -17,7 +17,6 @@ import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
@@ -206,8 +205,7 @@ public final class ManifestFile {
                 .map(ColumnDefinition::type),
             catalog.types().stream().map(TypeDefinition::type))
         .flatMap(DataType::parts)
-        .anyMatch(type ->
-            type.extension() != null && type.extension().compareTo(ExtendedKind.TSTZRANGE) > 0);
+        .anyMatch(type -> type.extension() != null && type.extension().needsManifest15());
   }
 
   private static boolean hasExtendedType(CatalogContents catalog) {

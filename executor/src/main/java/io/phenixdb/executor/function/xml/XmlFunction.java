@@ -1,0 +1,159 @@
+package io.phenixdb.executor.function.xml;
+
+import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
+import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
+import static io.phenixdb.storage.column.type.DataType.INTEGER;
+import static io.phenixdb.storage.column.type.DataType.VARCHAR;
+import static io.phenixdb.storage.column.type.DataType.XML;
+import static io.phenixdb.storage.column.type.DataType.array;
+
+import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.function.BoxedFunction;
+import io.phenixdb.executor.function.ComputedFunction;
+import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.xml.XmlText;
+import io.phenixdb.planner.catalog.builtin.Declaration;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Node;
+
+/** The XML functions. The parser's {@code XmlSyntax} turns their keywords into arguments. */
+public enum XmlFunction implements ComputedFunction {
+  XMLELEMENT(takes(VARCHAR, INTEGER, ANY).repeating().gives(XML).seesNulls()),
+  XMLFOREST(takes(VARCHAR, ANY).repeating().gives(XML).seesNulls().nullable()),
+  XMLCONCAT(takes(XML, XML).repeating().gives(XML).seesNulls()),
+  XMLAGG(takes(array(XML)).gives(XML).nullable().named("$XMLAGG").hidden()),
+  XMLCOMMENT(takes(VARCHAR).gives(XML)),
+  XMLPI(takes(VARCHAR, VARCHAR).requiring(1).gives(XML)),
+  /** Arguments: whether it must be a document, text. */
+  XMLPARSE(takes(BOOLEAN, VARCHAR).gives(XML)),
+  /** Arguments: whether it must be a document, value. */
+  XMLSERIALIZE(takes(BOOLEAN, XML).gives(VARCHAR)),
+  XML_IS_WELL_FORMED(
+      takes(VARCHAR).gives(BOOLEAN).named("XML_IS_WELL_FORMED", "XML_IS_WELL_FORMED_CONTENT")),
+  XML_IS_WELL_FORMED_DOCUMENT(takes(VARCHAR).gives(BOOLEAN)),
+  /** Arguments: path, document [, pairs of a prefix and a URI]. */
+  XPATH(takes(VARCHAR, XML, array(array(VARCHAR))).requiring(2).gives(array(XML))),
+  XPATH_EXISTS(
+      takes(VARCHAR, XML, array(array(VARCHAR)))
+          .requiring(2)
+          .gives(BOOLEAN)
+          .named("XPATH_EXISTS", "XMLEXISTS")),
+  /**
+   * A column of XMLTABLE. Arguments: row path, document, namespaces, column path, a value of the
+   * column's type, whether it is NOT NULL.
+   */
+  XML_TABLE_COLUMN(
+      takes(VARCHAR, XML, array(VARCHAR), VARCHAR, ANY, BOOLEAN)
+          .gives(array(VARCHAR))
+          .seesNulls()
+          .hidden());
+
+  private final Declaration declaration;
+
+  XmlFunction(Declaration declaration) {
+    this.declaration = declaration.of(name());
+  }
+
+  @Override
+  public Declaration declaration() {
+    return declaration;
+  }
+
+  @Override
+  public RowFunction.Factory rows(DataType type) {
+    BoxedFunction function = this::apply;
+    return function.appending();
+  }
+
+  private @Nullable Object apply(Arguments args, int row) {
+    args.context().checkCancelled();
+    return switch (this) {
+      case XMLELEMENT -> content(XmlConstructors.element(args, row));
+      case XMLFOREST -> content(XmlConstructors.forest(args, row));
+      case XMLCONCAT -> content(XmlConstructors.joined(args, 0, row));
+      case XMLAGG -> content(XmlConstructors.aggregated(args, row));
+      case XMLCOMMENT -> content(XmlConstructors.comment(args.string(0, row)));
+      case XMLPI -> content(XmlConstructors.instruction(args, row));
+      case XMLPARSE -> XmlText.checked(args.string(1, row), args.longAt(0, row) != 0);
+      case XMLSERIALIZE -> serialized(XmlText.decode(args.value(1, row)), args.longAt(0, row) != 0);
+      case XML_IS_WELL_FORMED -> XmlText.fault(args.string(0, row), false) == null;
+      case XML_IS_WELL_FORMED_DOCUMENT -> XmlText.fault(args.string(0, row), true) == null;
+      case XPATH -> {
+        XmlPath path = path(args, 0, row);
+        yield path.select(document(args, row)).stream()
+            .map(path::markup)
+            .map(XmlText::encode)
+            .toList();
+      }
+      case XPATH_EXISTS -> !path(args, 0, row).select(document(args, row)).isEmpty();
+      case XML_TABLE_COLUMN -> args.isNull(1, row) ? null : column(args, row);
+    };
+  }
+
+  private static byte @Nullable [] content(@Nullable String text) {
+    return text == null ? null : XmlText.checked(text, false);
+  }
+
+  private static String serialized(String text, boolean document) {
+    if (document && XmlText.fault(text, true) != null) {
+      throw new DatabaseException(SqlState.NOT_AN_XML_DOCUMENT, "the value is not an XML document");
+    }
+    return text;
+  }
+
+  private static Node document(Arguments args, int row) {
+    return XmlText.document(XmlText.decode(args.value(1, row)));
+  }
+
+  private static XmlPath path(Arguments args, int argument, int row) {
+    if (args.isNull(argument, row)) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "an XPath expression cannot be NULL");
+    }
+    return new XmlPath(
+        args.string(argument, row),
+        XmlConstructors.elements(args.count() > 2 ? args.boxed(2, row) : null)
+            .map(text -> new String((byte[]) text, StandardCharsets.UTF_8))
+            .toList());
+  }
+
+  private static List<@Nullable String> column(Arguments args, int row) {
+    XmlPath column = path(args, 3, row);
+    boolean required = Objects.equals(args.boxed(5, row), 1L);
+    List<@Nullable String> values = new ArrayList<>();
+    for (Object item : path(args, 0, row).select(document(args, row))) {
+      args.context().checkCancelled();
+      if (item instanceof Node node) {
+        List<Object> found = column.selectIn(node);
+        if (found.isEmpty() && required) {
+          throw new DatabaseException(
+              SqlState.NULL_VALUE_NOT_ALLOWED,
+              "the path " + args.string(3, row) + " of a NOT NULL column finds nothing");
+        }
+        values.add(found.isEmpty() ? null : cell(found, column, args.type(4)));
+      }
+    }
+    return values;
+  }
+
+  private static String cell(List<Object> found, XmlPath column, DataType type) {
+    if (type.equals(XML)) {
+      return found.stream().map(column::markup).collect(Collectors.joining());
+    } else if (found.size() > 1) {
+      throw new DatabaseException(
+          SqlState.CARDINALITY_VIOLATION, "the path of a column finds more than one value");
+    } else if (type.isNumeric() && found.getFirst() instanceof Boolean flag) {
+      return flag ? "1" : "0";
+    }
+    return XmlPath.string(found.getFirst());
+  }
+}
