@@ -68,8 +68,23 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   private void bindObject(int index, @Nullable Object value, @Nullable Calendar calendar)
       throws SQLException {
     checkOpen();
-    values.setObject(
-        index, owner.mode().isPostgres() ? PostgresObjects.parameter(value) : value, calendar);
+    if (!owner.mode().isPostgres()) {
+      values.setObject(index, value, calendar);
+    } else if (value instanceof Blob || value instanceof Clob) {
+      bindLob(index, ParameterValues.content(value));
+    } else {
+      values.setObject(index, PostgresObjects.parameter(value), calendar);
+    }
+  }
+
+  /** Binds the content of a Blob or Clob, or the OID of a large object with that content. */
+  private void bindLob(int index, @Nullable Object content) throws SQLException {
+    checkOpen();
+    values.set(
+        index,
+        content != null && owner.mode().isPostgres() && values.takesOid(index)
+            ? LargeObjects.create(owner, content)
+            : content);
   }
 
   @Override
@@ -283,12 +298,12 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setBlob(int index, @Nullable InputStream stream) throws SQLException {
-    bind(index, ParameterValues.bytes(stream, -1));
+    bindLob(index, ParameterValues.bytes(stream, -1));
   }
 
   @Override
   public void setBlob(int index, @Nullable InputStream stream, long length) throws SQLException {
-    bind(index, ParameterValues.bytes(stream, length));
+    bindLob(index, ParameterValues.bytes(stream, length));
   }
 
   @Override
@@ -321,22 +336,22 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setClob(int index, @Nullable Reader reader) throws SQLException {
-    bind(index, ParameterValues.text(reader, -1));
+    bindLob(index, ParameterValues.text(reader, -1));
   }
 
   @Override
   public void setClob(int index, @Nullable Reader reader, long length) throws SQLException {
-    bind(index, ParameterValues.text(reader, length));
+    bindLob(index, ParameterValues.text(reader, length));
   }
 
   @Override
   public void setNClob(int index, @Nullable Reader reader) throws SQLException {
-    bind(index, ParameterValues.text(reader, -1));
+    bindLob(index, ParameterValues.text(reader, -1));
   }
 
   @Override
   public void setNClob(int index, @Nullable Reader reader, long length) throws SQLException {
-    bind(index, ParameterValues.text(reader, length));
+    bindLob(index, ParameterValues.text(reader, length));
   }
 
   @Override
@@ -359,6 +374,6 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setSQLXML(int index, @Nullable SQLXML value) throws SQLException {
-    throw SqlErrors.unsupported("SQLXML");
+    bindObject(index, value, null);
   }
 }

@@ -59,7 +59,7 @@ final class CallableAdapter implements InvocationHandler {
       return name.equals("unwrap") ? proxy : true;
     }
     if (name.startsWith("execute") || name.equals("close")) {
-      closeCursors();
+      releaseCursors();
     }
     if (name.equals("addBatch") && call.hasOutParameters()) {
       throw SqlErrors.unsupported("a batch of calls with OUT parameters");
@@ -73,9 +73,10 @@ final class CallableAdapter implements InvocationHandler {
     }
   }
 
-  private void closeCursors() throws SQLException {
+  /** Programs for PostgreSQL may read a cursor after its statement, and close it themselves. */
+  private void releaseCursors() throws SQLException {
     for (ResultSet rows : cursors.values()) {
-      if (rows != null) {
+      if (rows != null && !statement.owner.mode().isPostgres()) {
         rows.close();
       }
     }

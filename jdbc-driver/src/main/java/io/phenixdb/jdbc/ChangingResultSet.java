@@ -35,6 +35,8 @@ abstract class ChangingResultSet implements ResultSet {
     void bind(PreparedStatement statement, int parameter) throws SQLException;
   }
 
+  abstract void checkOpen() throws SQLException;
+
   private static SQLException readOnly() {
     return SqlErrors.unsupported("a change through a read-only result set");
   }
@@ -82,16 +84,19 @@ abstract class ChangingResultSet implements ResultSet {
   /** Changes of a row are not kept apart from what it was: false. */
   @Override
   public boolean rowUpdated() throws SQLException {
+    checkOpen();
     return false;
   }
 
   @Override
   public boolean rowInserted() throws SQLException {
+    checkOpen();
     return false;
   }
 
   @Override
   public boolean rowDeleted() throws SQLException {
+    checkOpen();
     return false;
   }
 

@@ -2,11 +2,15 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.remote.RoutingMode;
+import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.value.ReportedTypes;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
@@ -73,5 +77,35 @@ record ConnectionMode(
 
   boolean isPostgres() {
     return types == ReportedTypes.POSTGRESQL;
+  }
+
+  /** The fetch size that is reported after one was set; 0 stands for the default. */
+  int fetchSize(int rows) throws SQLException {
+    if (rows < 0) {
+      throw SqlErrors.of("22023", "a fetch size of " + rows + " rows is negative");
+    }
+    return rows == 0 && !isPostgres() ? ExecutionOptions.DEFAULT_FETCH_SIZE : rows;
+  }
+
+  /**
+   * The error of a batch of so many statements. Under PostgreSQL's rules it undoes those before it
+   * too, and its counts say so.
+   */
+  BatchUpdateException batchFailure(BatchUpdateException failure, int statements) {
+    if (!isPostgres()) {
+      return failure;
+    }
+    long[] counts = new long[statements];
+    Arrays.fill(counts, Statement.EXECUTE_FAILED);
+    BatchUpdateException whole =
+        new BatchUpdateException(
+            failure.getMessage(),
+            failure.getSQLState(),
+            failure.getErrorCode(),
+            counts,
+            failure.getCause());
+    whole.setNextException(
+        SqlErrors.of(String.valueOf(failure.getSQLState()), String.valueOf(failure.getMessage())));
+    return whole;
   }
 }

@@ -17,6 +17,7 @@ import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
 import java.sql.SQLException;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
@@ -36,7 +37,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +105,20 @@ final class ParameterValues {
           "parameter " + index + " of a statement that has " + values.length);
     }
     values[index - 1] = value;
+  }
+
+  /** Whether a parameter has the type of an OID. */
+  boolean takesOid(int index) {
+    return index >= 1 && index <= values.length && types.get(index - 1).kind() == ValueKind.BIGINT;
+  }
+
+  /** The bytes of a Blob, or the text of a Clob. */
+  static Object content(Object lob) throws SQLException {
+    // Those of Hibernate read a stream, whose length they may not know.
+    return Objects.requireNonNull(
+        lob instanceof Blob blob
+            ? bytes(blob.getBinaryStream(), -1)
+            : text(((Clob) lob).getCharacterStream(), -1));
   }
 
   /** Binds whatever a user gave. */
@@ -222,6 +240,12 @@ final class ParameterValues {
     }
     if (value instanceof Clob clob) {
       return clob.getSubString(1, Math.toIntExact(clob.length()));
+    }
+    if (value instanceof SQLXML xml) {
+      return xml.getString();
+    }
+    if (value instanceof AtomicInteger || value instanceof AtomicLong) {
+      return ((Number) value).longValue();
     }
     if (value instanceof InputStream stream) {
       return bytes(stream, -1);

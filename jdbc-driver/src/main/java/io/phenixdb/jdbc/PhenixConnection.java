@@ -15,6 +15,7 @@ import io.phenixdb.jdbc.value.ElementTypes;
 import io.phenixdb.jdbc.value.MemoryArray;
 import io.phenixdb.jdbc.value.MemoryBlob;
 import io.phenixdb.jdbc.value.MemoryClob;
+import io.phenixdb.jdbc.value.MemoryXml;
 import io.phenixdb.jdbc.value.MutableValues;
 import io.phenixdb.jdbc.value.PgType;
 import io.phenixdb.jdbc.value.ReportedTypes;
@@ -323,7 +324,7 @@ public final class PhenixConnection extends AvaticaConnection {
           holdability);
     }
     Program script = mode.multiQueries() ? Script.of(sql, keys) : null;
-    String text = mode.isPostgres() ? Script.returningAll(sql, keys) : sql;
+    String text = mode.isPostgres() ? Script.withReturning(sql, keys) : sql;
     Prepared prepared =
         script != null
             ? unprepared(script)
@@ -506,7 +507,8 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public SQLXML createSQLXML() throws SQLException {
-    throw SqlErrors.unsupported("SQLXML");
+    checkOpen();
+    return new MemoryXml();
   }
 
   @Override
@@ -515,8 +517,11 @@ public final class PhenixConnection extends AvaticaConnection {
   }
 
   @Override
-  public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
+  public Array createArrayOf(String typeName, Object @Nullable [] elements) throws SQLException {
     checkOpen();
+    if (elements == null) {
+      throw SqlErrors.of("22004", "the elements are null; use setNull for an array that is NULL");
+    }
     ColumnType type =
         mode.isPostgres()
             ? ColumnType.of(ValueKind.VARCHAR).as(PgType.named(typeName))
@@ -605,6 +610,10 @@ public final class PhenixConnection extends AvaticaConnection {
     }
     if (schema != null && !schema.isEmpty()) {
       setSchema(schema);
+    }
+    String path = ConnectionProperty.CURRENT_SCHEMA.in(info);
+    if (mode.isPostgres() && !path.isEmpty()) {
+      query("SELECT set_config('search_path', '" + path.replace("'", "''") + "', false)");
     }
     networkTimeoutMillis = ConnectionProperty.SOCKET_TIMEOUT.number(info, 0, Integer.MAX_VALUE);
     database().setNetworkTimeout(networkTimeoutMillis);

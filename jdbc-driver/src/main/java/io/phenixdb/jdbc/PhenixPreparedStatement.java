@@ -143,6 +143,8 @@ final class PhenixPreparedStatement extends BindingStatement
       return keysWanted
           ? owner.inOneTransaction(() -> batchWithKeys(lists))
           : owner.database().executePreparedBatch(handle, lists);
+    } catch (BatchUpdateException e) {
+      throw owner.mode().batchFailure(e, lists.size());
     } finally {
       call.end();
     }
@@ -337,7 +339,7 @@ final class PhenixPreparedStatement extends BindingStatement
 
   @Override
   public void setFetchSize(int rows) throws SQLException {
-    super.setFetchSize(StatementOutcome.checkedFetchSize(rows));
+    super.setFetchSize(owner.mode().fetchSize(rows));
   }
 
   @Override
@@ -373,15 +375,13 @@ final class PhenixPreparedStatement extends BindingStatement
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
-    if (direction != ResultSet.FETCH_FORWARD && direction != ResultSet.FETCH_UNKNOWN) {
-      throw SqlErrors.unsupported("a fetch direction other than forward");
-    }
+    outcome.setFetchDirection(direction);
   }
 
   @Override
   public int getFetchDirection() throws SQLException {
     checkOpen();
-    return ResultSet.FETCH_FORWARD;
+    return outcome.fetchDirection();
   }
 
   /** Escapes are always processed: {@code enable} makes no difference. */

@@ -2,8 +2,12 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
+import io.phenixdb.jdbc.value.BufferedRows;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.RowCursor;
+import java.sql.Blob;
+import java.sql.Clob;
+import java.sql.NClob;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -30,12 +34,19 @@ class PhenixResultSet extends ReadingResultSet {
   private final PhenixConnection connection;
   private final @Nullable ResultOwner owner;
   private final RowCursor rows;
-  private final List<Cursor.Accessor> accessors;
   private final Meta.Signature columns;
+  private List<Cursor.Accessor> accessors;
+
+  /** A copy of the current row, if {@link #isLast} has moved the cursor beyond it. */
+  private @Nullable RowCursor held;
+
   private @Nullable Map<String, Integer> labels;
   private @Nullable ResultSetMetaData metadata;
   private long rowNumber;
-  private int fetchSize;
+
+  /** Negative until it is set. */
+  private int fetchSize = -1;
+
   private boolean afterLast;
   private boolean closed;
 
@@ -79,6 +90,7 @@ class PhenixResultSet extends ReadingResultSet {
     return connection.foreignCalendar();
   }
 
+  @Override
   final void checkOpen() throws SQLException {
     if (closed) {
       throw SqlErrors.closed("result set");
@@ -111,10 +123,43 @@ class PhenixResultSet extends ReadingResultSet {
   }
 
   @Override
+  public <T> @Nullable T getObject(int index, Class<T> wanted) throws SQLException {
+    if (wanted == Blob.class) {
+      return wanted.cast(getBlob(index));
+    }
+    return wanted == Clob.class || wanted == NClob.class
+        ? wanted.cast(getNClob(index))
+        : super.getObject(index, wanted);
+  }
+
+  @Override
+  public @Nullable Blob getBlob(int index) throws SQLException {
+    return isOid(index) ? LargeObjects.blob(connection, getLong(index)) : super.getBlob(index);
+  }
+
+  @Override
+  public @Nullable Clob getClob(int index) throws SQLException {
+    return getNClob(index);
+  }
+
+  @Override
+  public @Nullable NClob getNClob(int index) throws SQLException {
+    return isOid(index) ? LargeObjects.clob(connection, getLong(index)) : super.getNClob(index);
+  }
+
+  /** Whether the current value of a column can name a large object. */
+  private boolean isOid(int index) throws SQLException {
+    Cursor.Accessor accessor = accessor(index);
+    return connection.mode().isPostgres()
+        && columns.columns.get(index - 1).type.id == Types.BIGINT
+        && accessor.getObject() != null;
+  }
+
+  @Override
   public boolean next() throws SQLException {
     checkOpen();
     try {
-      if (rows.next()) {
+      if (held == null ? rows.next() : releaseHeld()) {
         rowNumber++;
         return true;
       }
@@ -123,6 +168,12 @@ class PhenixResultSet extends ReadingResultSet {
     }
     afterLast = true;
     return false;
+  }
+
+  private boolean releaseHeld() {
+    held = null;
+    accessors = rows.accessors();
+    return rows.onRow();
   }
 
   @Override
@@ -167,13 +218,16 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public void setFetchSize(int wanted) throws SQLException {
     checkOpen();
-    fetchSize = StatementOutcome.checkedFetchSize(wanted);
+    fetchSize = connection.mode().fetchSize(wanted);
   }
 
   @Override
   public int getFetchSize() throws SQLException {
     checkOpen();
-    return fetchSize;
+    if (fetchSize >= 0) {
+      return fetchSize;
+    }
+    return owner != null && connection.mode().isPostgres() ? owner.getFetchSize() : 0;
   }
 
   private static SQLException forwardOnly() {
@@ -218,7 +272,7 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public boolean wasNull() throws SQLException {
     checkOpen();
-    return rows.wasNull();
+    return (held == null ? rows : held).wasNull();
   }
 
   @Override
@@ -259,7 +313,16 @@ class PhenixResultSet extends ReadingResultSet {
 
   @Override
   public boolean isLast() throws SQLException {
-    throw SqlErrors.unsupported("isLast of a forward-only result set");
+    checkOpen();
+    if (held == null && rows.onRow()) {
+      RowCursor copy = BufferedRows.ofCurrentRow(rows);
+      copy.limitFields(owner == null ? 0 : owner.maxFieldBytes());
+      copy.setArrayResults(connection.results);
+      Failures.translating(rows::next);
+      held = copy;
+      accessors = copy.accessors();
+    }
+    return held != null && !rows.onRow();
   }
 
   @Override

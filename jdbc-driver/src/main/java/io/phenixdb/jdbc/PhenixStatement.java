@@ -7,6 +7,7 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.RowProgress;
+import java.sql.BatchUpdateException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -55,7 +56,7 @@ final class PhenixStatement extends AvaticaStatement
         outcome.run(script, handle, Map.of(), options);
         return;
       }
-      String text = owner.mode().isPostgres() ? Script.returningAll(sql, keys) : sql;
+      String text = owner.mode().isPostgres() ? Script.withReturning(sql, keys) : sql;
       Execution execution =
           owner
               .statements()
@@ -156,12 +157,14 @@ final class PhenixStatement extends AvaticaStatement
 
   @Override
   public long[] executeLargeBatch() throws SQLException {
+    List<String> texts = List.copyOf(batch);
     call.begin();
     try {
       begin();
-      List<String> texts = List.copyOf(batch);
       batch.clear();
       return texts.isEmpty() ? new long[0] : owner.database().executeTextBatch(handle, texts);
+    } catch (BatchUpdateException e) {
+      throw owner.mode().batchFailure(e, texts.size());
     } finally {
       call.end();
     }
@@ -274,7 +277,7 @@ final class PhenixStatement extends AvaticaStatement
 
   @Override
   public void setFetchSize(int rows) throws SQLException {
-    super.setFetchSize(StatementOutcome.checkedFetchSize(rows));
+    super.setFetchSize(owner.mode().fetchSize(rows));
   }
 
   @Override
@@ -306,15 +309,13 @@ final class PhenixStatement extends AvaticaStatement
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
-    if (direction != ResultSet.FETCH_FORWARD && direction != ResultSet.FETCH_UNKNOWN) {
-      throw SqlErrors.unsupported("a fetch direction other than forward");
-    }
+    outcome.setFetchDirection(direction);
   }
 
   @Override
   public int getFetchDirection() throws SQLException {
     checkOpen();
-    return ResultSet.FETCH_FORWARD;
+    return outcome.fetchDirection();
   }
 
   /** Escapes are always processed: {@code enable} makes no difference. */

@@ -371,12 +371,12 @@ abstract class ReadingResultSet extends ChangingResultSet {
   }
 
   @Override
-  public SQLXML getSQLXML(int index) throws SQLException {
-    throw SqlErrors.unsupported("SQLXML");
+  public @Nullable SQLXML getSQLXML(int index) throws SQLException {
+    return accessor(index).getSQLXML();
   }
 
   @Override
-  public SQLXML getSQLXML(String label) throws SQLException {
-    throw SqlErrors.unsupported("SQLXML");
+  public @Nullable SQLXML getSQLXML(String label) throws SQLException {
+    return getSQLXML(findColumn(label));
   }
 }

@@ -41,6 +41,7 @@ final class StatementOutcome {
   private long updateCount = -1;
   private int timeoutSeconds;
   private int maxFieldBytes;
+  private int fetchDirection = ResultSet.FETCH_FORWARD;
 
   /** The results after the current one, and those that were kept open; null if there are none. */
   private @Nullable Deque<Execution> later;
@@ -301,14 +302,26 @@ final class StatementOutcome {
     maxFieldBytes = bytes;
   }
 
-  static int checkedFetchSize(int rows) throws SQLException {
-    if (rows < 0) {
-      throw SqlErrors.of("22023", "a fetch size of " + rows + " rows is negative");
+  int fetchDirection() {
+    return fetchDirection;
+  }
+
+  /** It is a hint, and results that scroll are in memory. */
+  void setFetchDirection(int direction) throws SQLException {
+    if (direction != ResultSet.FETCH_FORWARD
+        && direction != ResultSet.FETCH_UNKNOWN
+        && (direction != ResultSet.FETCH_REVERSE
+            || statement.getResultSetType() == ResultSet.TYPE_FORWARD_ONLY)) {
+      throw SqlErrors.unsupported("a fetch direction other than forward");
     }
-    return rows == 0 ? ExecutionOptions.DEFAULT_FETCH_SIZE : rows;
+    fetchDirection = direction;
   }
 
   ExecutionOptions options(long maxRows, int fetchSize, ExecutionOptions.Expected expected) {
-    return new ExecutionOptions(maxRows, timeoutSeconds * 1000L, Math.max(1, fetchSize), expected);
+    return new ExecutionOptions(
+        maxRows,
+        timeoutSeconds * 1000L,
+        fetchSize > 0 ? fetchSize : ExecutionOptions.DEFAULT_FETCH_SIZE,
+        expected);
   }
 }

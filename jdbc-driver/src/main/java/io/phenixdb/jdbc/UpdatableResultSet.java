@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A scrollable result set whose rows can be changed: each change is a statement that finds the row
- * by its primary key. A changed row shows what the table holds then, a deleted one is gone from the
- * result, an inserted one does not appear in it. Confined to a thread.
+ * by a key. A changed row shows what the table holds then, a deleted one is gone from the result.
+ * An inserted one is appended only with {@code compatibility=postgresql}. Confined to a thread.
  */
 final class UpdatableResultSet extends ScrollableResultSet {
   private final PhenixConnection connection;
@@ -55,6 +55,9 @@ final class UpdatableResultSet extends ScrollableResultSet {
   @Override
   void change(int index, NewValue value) throws SQLException {
     accessor(index);
+    if (left < 0) {
+      requireRow();
+    }
     if (table.columns().get(index - 1) == null) {
       throw SqlErrors.of(
           "42809", "column " + index + " is computed: " + table.name() + " has no such column");
@@ -123,10 +126,16 @@ final class UpdatableResultSet extends ScrollableResultSet {
     if (left < 0) {
       throw SqlErrors.of(SqlErrors.INVALID_STATE, "call moveToInsertRow first");
     }
+    String returning = connection.mode().isPostgres() ? table.returning() : "";
     try (PreparedStatement statement =
-        connection.prepareStatement(table.insert(changes.keySet()))) {
+        connection.prepareStatement(table.insert(changes.keySet()) + returning)) {
       bindChanges(statement);
-      statement.executeLargeUpdate();
+      if (statement.execute()) {
+        PhenixResultSet inserted = (PhenixResultSet) statement.getResultSet();
+        while (inserted.next()) {
+          rows.add(table.stored(), inserted.cursor());
+        }
+      }
     }
     changes.clear();
   }

@@ -1,10 +1,14 @@
 package io.phenixdb.jdbc;
 
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.calcite.avatica.ColumnMetaData;
 import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param name quoted, with its schema
  * @param columns for each column of the result its quoted name in the table, null where it is
  *     computed
- * @param key positions in the result of the primary key's columns, from 0
+ * @param key positions in the result of a key's columns, from 0
  */
 record UpdatableTable(String name, List<@Nullable String> columns, List<Integer> key) {
 
   /**
    * The table of a result, or null where its rows cannot be found again: its columns come from
-   * several tables or from none, or the primary key is not among them.
+   * several tables or from none, or no key is among them.
    */
   static @Nullable UpdatableTable of(PhenixConnection connection, Meta.Signature signature)
       throws SQLException {
@@ -44,8 +48,11 @@ record UpdatableTable(String name, List<@Nullable String> columns, List<Integer>
       return null;
     }
     List<Integer> key = key(connection, first, names);
+    if (key.isEmpty() || key.contains(-1)) {
+      key = uniqueKey(connection, first, signature.columns, names);
+    }
     names.replaceAll(name -> name == null ? null : quoted(name));
-    return key.isEmpty() || key.contains(-1)
+    return key.isEmpty()
         ? null
         : new UpdatableTable(quoted(first.schemaName) + "." + quoted(first.tableName), names, key);
   }
@@ -61,6 +68,36 @@ record UpdatableTable(String name, List<@Nullable String> columns, List<Integer>
       }
     }
     return positions;
+  }
+
+  /**
+   * The positions of a unique key that is in the result and cannot be NULL; empty if there is none.
+   */
+  private static List<Integer> uniqueKey(
+      PhenixConnection connection,
+      ColumnMetaData table,
+      List<ColumnMetaData> columns,
+      List<@Nullable String> names)
+      throws SQLException {
+    Map<String, List<Integer>> keys = new LinkedHashMap<>();
+    try (ResultSet parts =
+        connection
+            .getMetaData()
+            .getIndexInfo(null, table.schemaName, table.tableName, true, true)) {
+      while (parts.next()) {
+        String column = parts.getString("COLUMN_NAME");
+        boolean usable = column != null && parts.getString("FILTER_CONDITION") == null;
+        keys.computeIfAbsent(parts.getString("INDEX_NAME"), name -> new ArrayList<>())
+            .add(usable ? names.indexOf(column) : -1);
+      }
+    }
+    Predicate<Integer> identifies =
+        position ->
+            position >= 0 && columns.get(position).nullable == ResultSetMetaData.columnNoNulls;
+    return keys.values().stream()
+        .filter(key -> key.stream().allMatch(identifies))
+        .findFirst()
+        .orElse(List.of());
   }
 
   private static String quoted(String name) {
@@ -85,13 +122,12 @@ record UpdatableTable(String name, List<@Nullable String> columns, List<Integer>
 
   /** Changes columns of a row and reads it; its parameters are their values and the key's. */
   String update(Collection<Integer> changed) {
-    return "UPDATE "
-        + name
-        + " SET "
-        + list(changed, " = ?")
-        + where()
-        + " RETURNING "
-        + list(stored(), "");
+    return "UPDATE " + name + " SET " + list(changed, " = ?") + where() + returning();
+  }
+
+  /** The clause that reads a changed row. */
+  String returning() {
+    return " RETURNING " + list(stored(), "");
   }
 
   /** Deletes a row; its parameters are the key's values. */

@@ -122,9 +122,20 @@ final class ParameterBinder {
           && (OwnTypes.replaces(own, inferred, use(plan, i))
               || (use(plan, i) == ParameterUse.ASSIGNED && isCastOnAssignment(value, inferred)))) {
         types.put(i, own);
+      } else if (isElement(value, inferred) && use(plan, i) != ParameterUse.ASSIGNED) {
+        types.put(i, DataType.VARCHAR);
       }
     }
     return types;
+  }
+
+  /** Whether a string cannot be the array of texts that was inferred, as in {@code tags || ?}. */
+  private static boolean isElement(@Nullable Object value, DataType inferred) {
+    return value instanceof String text
+        && inferred.component() instanceof DataType component
+        && Casts.isText(component)
+        && !text.stripLeading().startsWith("{")
+        && !text.stripLeading().startsWith("[");
   }
 
   @SuppressWarnings("ReferenceEquality")

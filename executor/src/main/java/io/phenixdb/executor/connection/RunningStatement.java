@@ -153,7 +153,7 @@ final class RunningStatement {
     unit.transaction()
         .setCaller(
             Caller.current(),
-            owner.resources().lockWaits().ofRunning(activity.cancellation()::check),
+            owner.resources().lockWaits().ofRunning(activity.cancellation()),
             true);
   }
 

@@ -24,12 +24,18 @@ final class SessionLockWaits {
   /** The wait of a statement that begins to write. */
   LockWait ofWriter(Cancellation cancellation, WriterTurns.Turn own) {
     turn = own;
-    return ofRunning(cancellation::check);
+    return ofRunning(cancellation);
   }
 
   /** A further wait of the running statement, which gives up its turn if it has one. */
+  LockWait ofRunning(Cancellation cancellation) {
+    return new StatementLockWait(
+        cancellation::check, cancellation.remainingMillis() > 0, turn, this);
+  }
+
+  /** The same for a function, which knows only how to check for cancellation. */
   LockWait ofRunning(Runnable checkCancelled) {
-    return new StatementLockWait(checkCancelled, turn, this);
+    return new StatementLockWait(checkCancelled, settings.statementTimeoutMillis() > 0, turn, this);
   }
 
   /** The setting as it is now, since a routine may change it; 0 for no limit. */

@@ -4,6 +4,7 @@ import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.IntervalStyle;
@@ -114,7 +115,10 @@ final class SessionOptions {
               : settings.get(setting);
       case SettingDefinition.INTERVAL_STYLE ->
           Objects.requireNonNullElse(settings.own(setting), defaultOf(setting));
-      default -> settings.get(setting);
+      default ->
+          clientDialect.isPostgres() && Timeouts.includes(setting.name())
+              ? Timeouts.withUnit(Long.parseLong(settings.get(setting)))
+              : settings.get(setting);
     };
   }
 

@@ -16,16 +16,23 @@ final class StatementLockWait implements LockWait, LockWait.Timed {
   private static final long POLL_MILLIS = 20;
 
   private final Runnable checkCancelled;
+  private final boolean hasDeadline;
   private final WriterTurns.Turn turn;
   private final SessionLockWaits session;
 
   /**
    * A wait.
    *
+   * @param hasDeadline whether the statement has a timeout
    * @param turn given back while the statement waits
    */
-  StatementLockWait(Runnable checkCancelled, WriterTurns.Turn turn, SessionLockWaits session) {
+  StatementLockWait(
+      Runnable checkCancelled,
+      boolean hasDeadline,
+      WriterTurns.Turn turn,
+      SessionLockWaits session) {
     this.checkCancelled = checkCancelled;
+    this.hasDeadline = hasDeadline;
     this.turn = turn;
     this.session = session;
   }
@@ -37,7 +44,7 @@ final class StatementLockWait implements LockWait, LockWait.Timed {
 
   @Override
   public boolean hasTimeout() {
-    return session.timeoutMillis() > 0;
+    return session.timeoutMillis() > 0 || hasDeadline;
   }
 
   private void sleepUntil(CompletableFuture<Void> granted) {

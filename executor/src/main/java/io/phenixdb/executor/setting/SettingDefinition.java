@@ -487,10 +487,11 @@ public record SettingDefinition(
           case "s" -> 1_000L;
           case "min" -> 60_000L;
           case "h" -> 3_600_000L;
+          case "d" -> digits < 12 ? 86_400_000L : null;
           default -> null;
         };
     if (digits == 0 || digits > 12 || factor == null) {
-      throw invalid(name, given, "milliseconds, or a number with ms, s, min or h");
+      throw invalid(name, given, "milliseconds, or a number with ms, s, min, h or d");
     }
     return Math.multiplyExact(Long.parseLong(text.substring(0, digits)), factor);
   }

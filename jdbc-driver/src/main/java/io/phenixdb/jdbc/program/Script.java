@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +48,23 @@ public final class Script implements Program {
   }
 
   /**
-   * Makes all columns the generated keys of a statement unless it names some, as PostgreSQL's
-   * driver does.
+   * Adds RETURNING with the wanted keys, by default all columns, to a statement that lacks it, as
+   * PostgreSQL's driver does.
    */
-  public static String returningAll(String sql, KeyRequest keys) {
-    if (!keys.equals(KeyRequest.ALL)) {
+  public static String withReturning(String sql, KeyRequest keys) {
+    if (!keys.wanted()) {
       return sql;
     }
     SqlText text = new SqlText(sql);
     int verb = text.is(0, "with") ? text.find(0, "select", "insert", "update", "delete") : 0;
     int end = text.find(0, "returning", ";");
-    return text.is(verb, "insert", "update", "delete") && end >= text.size() - 1
-        ? text.text(0, end) + " RETURNING *"
+    // The database itself returns the named columns of an INSERT.
+    boolean needsClause =
+        text.is(verb, "update", "delete") || (text.is(verb, "insert") && keys.columns().isEmpty());
+    StringJoiner columns = new StringJoiner(", ").setEmptyValue("*");
+    keys.columns().forEach(name -> columns.add('"' + name.replace("\"", "\"\"") + '"'));
+    return needsClause && end >= text.size() - 1
+        ? text.text(0, end) + " RETURNING " + columns
         : sql;
   }
 

@@ -87,7 +87,7 @@ public final class Steps {
             Math.max(0, leftMillis),
             options.fetchSize(),
             ExecutionOptions.Expected.ANY);
-    String text = postgres ? Script.returningAll(sql, keys) : sql;
+    String text = postgres ? Script.withReturning(sql, keys) : sql;
     if (values.isEmpty()) {
       return buffered(database.executeText(statement, text, keys, own));
     }

@@ -35,6 +35,10 @@ public enum ConnectionProperty {
       "the columns that the driver encrypts, such as ssn:deterministic,pay:additive"),
   DATABASE("database", "", "a database that CREATE DATABASE has made; the main one if empty"),
   SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
+  CURRENT_SCHEMA(
+      "currentSchema",
+      "",
+      "with compatibility=postgresql, the schemas of the search path between commas"),
   SSL("ssl", "false", "whether the server is reached over TLS"),
   SSL_TRUST(
       "sslTrust",

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,21 @@ public final class BufferedRows extends RowCursor {
         rows.add(row);
       }
     }
+  }
+
+  /** A copy of a cursor's current row, which is the current row of the result too. */
+  public static BufferedRows ofCurrentRow(RowCursor cursor) throws SQLException {
+    BufferedRows one = new BufferedRows(cursor.types());
+    one.add(IntStream.range(0, cursor.types().size()).boxed().toList(), cursor);
+    one.moveTo(0);
+    return one;
+  }
+
+  /** Appends a row; see {@link #replace}. Its other columns are NULL. */
+  public void add(List<Integer> columns, RowCursor from) {
+    rows.add(new @Nullable Object[types().size()]);
+    served = rows.size();
+    replace(served - 1, columns, from);
   }
 
   private static @Nullable Object copy(ColumnType type, ColumnSource source) {

@@ -359,8 +359,8 @@ abstract class ColumnAccessor implements Cursor.Accessor {
   }
 
   @Override
-  public final SQLXML getSQLXML() throws SQLException {
-    throw SqlErrors.unsupported("SQLXML");
+  public final @Nullable SQLXML getSQLXML() throws SQLException {
+    return isNull() ? null : new MemoryXml(readText());
   }
 
   @Override

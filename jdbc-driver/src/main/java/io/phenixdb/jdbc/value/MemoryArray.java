@@ -67,7 +67,10 @@ public final class MemoryArray implements Array {
             && Arrays.stream(values())
                 .allMatch(
                     value -> value == null || value instanceof String || value instanceof Number);
-    String text = literal == null && simple ? PostgresLiterals.array(values()) : literal;
+    String text =
+        literal == null && simple
+            ? PostgresLiterals.array(values(), elementType.typeName())
+            : literal;
     return text == null ? null : new TypedText("_" + elementType.typeName(), text);
   }
 

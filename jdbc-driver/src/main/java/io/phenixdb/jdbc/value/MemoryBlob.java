@@ -3,6 +3,7 @@ package io.phenixdb.jdbc.value;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.sql.Blob;
@@ -12,11 +13,23 @@ import org.jspecify.annotations.Nullable;
 
 /** A binary value held by the client. */
 public final class MemoryBlob implements Blob {
+  private final ContentStore<byte[]> store;
   private byte @Nullable [] content;
 
   /** A blob that keeps the array. */
   public MemoryBlob(byte[] content) {
+    this(content, ignored -> {});
+  }
+
+  /** A blob whose changes also go to a store. */
+  public MemoryBlob(byte[] content, ContentStore<byte[]> store) {
     this.content = content;
+    this.store = store;
+  }
+
+  private void change(byte[] changed) throws SQLException {
+    store.put(changed);
+    content = changed;
   }
 
   private byte[] content() throws SQLException {
@@ -82,25 +95,30 @@ public final class MemoryBlob implements Blob {
   @Override
   public int setBytes(long position, byte[] bytes, int offset, int length) throws SQLException {
     byte[] present = content();
-    checkRange(position, length, present.length);
+    checkRange(position, length, Integer.MAX_VALUE - 1); // A gap is filled with zeros.
     int from = (int) position - 1;
     byte[] grown = Arrays.copyOf(present, Math.max(present.length, Math.addExact(from, length)));
     System.arraycopy(bytes, offset, grown, from, length);
-    content = grown;
+    change(grown);
     return length;
   }
 
   @Override
   public OutputStream setBinaryStream(long position) throws SQLException {
-    checkRange(position, 0, content().length);
+    checkRange(position, content().length, Integer.MAX_VALUE - 1);
     return new ByteArrayOutputStream() {
       @Override
-      public void close() {
+      public void flush() throws IOException {
         try {
           setBytes(position, toByteArray());
         } catch (SQLException e) {
-          throw new IllegalStateException(e);
+          throw new IOException(e);
         }
+      }
+
+      @Override
+      public void close() throws IOException {
+        flush();
       }
     };
   }
@@ -108,7 +126,7 @@ public final class MemoryBlob implements Blob {
   @Override
   public void truncate(long length) throws SQLException {
     byte[] present = content();
-    content = Arrays.copyOf(present, (int) Math.max(0, Math.min(length, present.length)));
+    change(Arrays.copyOf(present, (int) Math.max(0, Math.min(length, present.length))));
   }
 
   @Override

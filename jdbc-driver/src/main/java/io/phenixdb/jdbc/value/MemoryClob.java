@@ -17,11 +17,23 @@ import org.jspecify.annotations.Nullable;
 
 /** A text value held by the client. */
 public final class MemoryClob implements NClob {
+  private final ContentStore<String> store;
   private @Nullable String content;
 
   /** A clob of the text. */
   public MemoryClob(String content) {
+    this(content, ignored -> {});
+  }
+
+  /** A clob whose changes also go to a store. */
+  public MemoryClob(String content, ContentStore<String> store) {
     this.content = content;
+    this.store = store;
+  }
+
+  private void change(String changed) throws SQLException {
+    store.put(changed);
+    content = changed;
   }
 
   private String content() throws SQLException {
@@ -86,7 +98,7 @@ public final class MemoryClob implements NClob {
     checkRange(position, text.length(), present.length());
     int from = (int) position - 1;
     int after = Math.min(present.length(), from + text.length());
-    content = present.substring(0, from) + text + present.substring(after);
+    change(present.substring(0, from) + text + present.substring(after));
     return text.length();
   }
 
@@ -128,7 +140,7 @@ public final class MemoryClob implements NClob {
   @Override
   public void truncate(long length) throws SQLException {
     String present = content();
-    content = present.substring(0, (int) Math.max(0, Math.min(length, present.length())));
+    change(present.substring(0, (int) Math.max(0, Math.min(length, present.length()))));
   }
 
   @Override

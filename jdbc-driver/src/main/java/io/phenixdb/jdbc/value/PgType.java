@@ -3,6 +3,7 @@ package io.phenixdb.jdbc.value;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -84,7 +85,8 @@ public record PgType(String element, char category, int modifier, boolean array)
       case "int4" -> Types.INTEGER;
       case "int8", "oid" -> Types.BIGINT;
       case "float4" -> Types.REAL;
-      case "float8" -> Types.DOUBLE;
+      case "float8", "money" -> Types.DOUBLE;
+      case "xml" -> Types.SQLXML;
       case "numeric" -> Types.NUMERIC;
       case "bpchar", "char" -> Types.CHAR;
       case "varchar", "text", "name" -> Types.VARCHAR;
@@ -111,6 +113,7 @@ public record PgType(String element, char category, int modifier, boolean array)
       case Types.TIME -> Time.class;
       case Types.TIMESTAMP -> Timestamp.class;
       case Types.ARRAY -> Array.class;
+      case Types.SQLXML -> SQLXML.class;
       default -> element.equals("uuid") ? UUID.class : Object.class;
     };
   }

@@ -1,5 +1,7 @@
 package io.phenixdb.jdbc.value;
 
+import io.phenixdb.jdbc.error.SqlErrors;
+import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.SQLException;
 import java.sql.Time;
@@ -42,6 +44,7 @@ final class PostgresAccessor extends TextAccessor {
       case Types.TIME -> readSqlTime(null);
       case Types.TIMESTAMP -> Objects.requireNonNull(getTimestamp(null));
       case Types.ARRAY -> readArray();
+      case Types.SQLXML -> new MemoryXml(readText());
       default -> postgres.name().equals("uuid") ? readUuid() : other();
     };
   }
@@ -56,6 +59,33 @@ final class PostgresAccessor extends TextAccessor {
     return type.kind() == ValueKind.VARBINARY
         ? "\\x" + HexFormat.of().formatHex(source.bytes())
         : source.text();
+  }
+
+  @Override
+  double readDouble() throws SQLException {
+    return isMoney() ? readDecimal().doubleValue() : super.readDouble();
+  }
+
+  @Override
+  BigDecimal readDecimal() throws SQLException {
+    try {
+      return isMoney() ? new BigDecimal(readText().replaceAll("[$,]", "")) : super.readDecimal();
+    } catch (SQLException e) {
+      throw SqlErrors.of("22003", String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  boolean readBoolean() throws SQLException {
+    try {
+      return super.readBoolean();
+    } catch (SQLException e) {
+      throw SqlErrors.of("42846", String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private boolean isMoney() {
+    return postgres.name().equals("money");
   }
 
   @Override
@@ -89,9 +119,11 @@ final class PostgresAccessor extends TextAccessor {
     DatetimeText fields = datetime();
     LocalTime time = fields.dateTime().toLocalTime();
     ZoneOffset offset = fields.offset();
-    return offset == null
-        ? SqlTimes.toTime(time, calendar)
-        : new Time(time.atDate(LocalDate.EPOCH).toInstant(offset).toEpochMilli());
+    long millis =
+        offset == null
+            ? SqlTimes.toTime(time, calendar).getTime()
+            : time.atDate(LocalDate.EPOCH).toInstant(offset).toEpochMilli();
+    return new Time(time.equals(LocalTime.MAX) ? millis + 1 : millis); // It stands for 24:00:00.
   }
 
   @Override
@@ -118,7 +150,7 @@ final class PostgresAccessor extends TextAccessor {
           case "hstore" -> PostgresObjects.OBJECT;
           default -> element.elementClass();
         };
-    List<@Nullable String> parts = PostgresLiterals.elements(literal);
+    List<@Nullable String> parts = PostgresLiterals.elements(literal, element.name());
     @Nullable String[] texts = new @Nullable String[parts.size()];
     @Nullable Object[] values = new @Nullable Object[parts.size()];
     for (int i = 0; i < values.length; i++) {

@@ -12,8 +12,12 @@ final class PostgresLiterals {
   private PostgresLiterals() {}
 
   /** The elements of an array. Inner arrays keep their braces. */
-  static List<@Nullable String> elements(String array) {
-    return split(array.substring(1, array.length() - 1), ",");
+  static List<@Nullable String> elements(String array, String elementType) {
+    return split(array.substring(1, array.length() - 1), delimiter(elementType));
+  }
+
+  private static String delimiter(String elementType) {
+    return elementType.equals("box") ? ";" : ",";
   }
 
   static Map<@Nullable String, @Nullable String> pairs(String hstore) {
@@ -25,8 +29,8 @@ final class PostgresLiterals {
     return pairs;
   }
 
-  static String array(@Nullable Object[] values) {
-    StringJoiner text = new StringJoiner(",", "{", "}");
+  static String array(@Nullable Object[] values, String elementType) {
+    StringJoiner text = new StringJoiner(delimiter(elementType), "{", "}");
     for (Object value : values) {
       text.add(quoted(value));
     }
@@ -51,7 +55,7 @@ final class PostgresLiterals {
     int depth = 0;
     int start = 0;
     for (int at = 0; at <= text.length(); at++) {
-      char c = at < text.length() ? text.charAt(at) : ',';
+      char c = at < text.length() ? text.charAt(at) : separators.charAt(0);
       if (c == '\\') {
         at++;
       } else if (c == '"') {

@@ -3,6 +3,7 @@ package io.phenixdb.jdbc.value;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.Array;
 import java.sql.SQLException;
+import java.sql.SQLXML;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.LocalTime;
@@ -22,7 +23,17 @@ public final class PostgresObjects {
   private static final String PG_OBJECT = "org.postgresql.util.PGobject";
   private static final int HALF_MICRO_NANOS = 500;
   static final Class<?> OBJECT = load(PG_OBJECT);
-  private static final Class<?> INTERVAL = load("org.postgresql.util.PGInterval");
+  private static final Map<String, Class<?>> CLASSES =
+      Map.of(
+          "hstore", Map.class,
+          "interval", load("org.postgresql.util.PGInterval"),
+          "point", load("org.postgresql.geometric.PGpoint"),
+          "line", load("org.postgresql.geometric.PGline"),
+          "lseg", load("org.postgresql.geometric.PGlseg"),
+          "box", load("org.postgresql.geometric.PGbox"),
+          "path", load("org.postgresql.geometric.PGpath"),
+          "polygon", load("org.postgresql.geometric.PGpolygon"),
+          "circle", load("org.postgresql.geometric.PGcircle"));
 
   private PostgresObjects() {}
 
@@ -37,11 +48,7 @@ public final class PostgresObjects {
 
   /** The class for values of a type that JDBC does not know. */
   static Class<?> classOf(String type) {
-    return switch (type) {
-      case "interval" -> INTERVAL;
-      case "hstore" -> Map.class;
-      default -> OBJECT;
-    };
+    return CLASSES.getOrDefault(type, OBJECT);
   }
 
   static boolean isObjectClass(@Nullable Class<?> type) {
@@ -71,6 +78,10 @@ public final class PostgresObjects {
   public static @Nullable Object parameter(@Nullable Object value) throws SQLException {
     if (value instanceof Map<?, ?> pairs) {
       return new TypedText("hstore", PostgresLiterals.hstore(pairs));
+    }
+    if (value instanceof SQLXML xml) {
+      String text = xml.getString();
+      return text == null ? null : new TypedText("xml", text);
     }
     if (value instanceof OffsetTime time) {
       return new TypedText("timetz", DateTimeFormatter.ISO_OFFSET_TIME.format(time));

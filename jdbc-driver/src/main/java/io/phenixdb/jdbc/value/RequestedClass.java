@@ -9,6 +9,7 @@ import java.sql.Clob;
 import java.sql.Date;
 import java.sql.NClob;
 import java.sql.SQLException;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Instant;
@@ -63,6 +64,7 @@ final class RequestedClass {
           Map.entry(java.util.Date.class, RequestedClass::timestamp),
           Map.entry(Calendar.class, RequestedClass::calendar),
           Map.entry(Array.class, ColumnAccessor::readArray),
+          Map.entry(SQLXML.class, accessor -> new MemoryXml(accessor.readText())),
           Map.entry(Blob.class, accessor -> new MemoryBlob(accessor.readBytes())),
           Map.entry(Clob.class, accessor -> new MemoryClob(accessor.readText())),
           Map.entry(NClob.class, accessor -> new MemoryClob(accessor.readText())));

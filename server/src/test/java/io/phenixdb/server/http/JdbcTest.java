@@ -531,7 +531,9 @@ class JdbcTest {
                   SQLFeatureNotSupportedException.class,
                   () -> run(connection, "SELECT * FROM pooled TABLESAMPLE SUBSTITUTE('a')"));
           assertEquals("0AP01", refused.getSQLState());
-          assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
+          assertThrows(
+              SQLFeatureNotSupportedException.class,
+              () -> connection.createStruct("t", new Object[0]));
           run(connection, "INSERT INTO pooled VALUES (2)");
           connection.commit();
         }

@@ -104,7 +104,7 @@ class PostgresLoginTest {
         var statement = connection.createStatement()) {
       ResultSet rows = statement.executeQuery("SHOW statement_timeout");
       assertTrue(rows.next());
-      assertEquals("4321", rows.getString(1));
+      assertEquals("4321ms", rows.getString(1));
     }
   }
 

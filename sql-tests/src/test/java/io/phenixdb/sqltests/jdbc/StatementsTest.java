@@ -373,7 +373,7 @@ class StatementsTest extends BothUrls {
       assertState("22023", () -> statement.setMaxRows(-1));
       assertState("22023", () -> statement.setFetchSize(-1));
       assertState("07009", () -> connection.prepareCall("{call x(?)}").setInt("name", 1));
-      assertState("0A000", connection::createSQLXML);
+      assertState("0A000", () -> connection.createStruct("t", new Object[0]));
       assertState("42P02", () -> statement.executeQuery("SELECT ?"));
     }
   }

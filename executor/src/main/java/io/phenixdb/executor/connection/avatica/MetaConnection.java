@@ -101,7 +101,7 @@ final class MetaConnection {
     if (postgres instanceof PostgresRules rules && !repeated) {
       rules.failed();
     }
-    return SqlFailures.sql(cause);
+    return SqlFailures.sql(cause, postgres != null);
   }
 
   void commit() {

@@ -70,6 +70,7 @@ final class MetaStatement {
       parameters = List.of();
       preparedColumns = ResultColumns.NONE;
     } else {
+      beforePreparing(text.sql());
       PreparedStatement statement = prepare(text.sql(), text.keys(), 0);
       prepared = statement;
       keysWanted = text.keys().wanted();
@@ -85,6 +86,12 @@ final class MetaStatement {
 
   private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
     return DeferredStatement.prepare(connection.session(), sql, preparation(keys, timeoutMillis));
+  }
+
+  private void beforePreparing(String sql) {
+    if (connection.postgres() instanceof PostgresRules rules) {
+      rules.beforePreparing(sql);
+    }
   }
 
   private Preparation preparation(KeyRequest keys, long timeoutMillis) {
@@ -217,6 +224,7 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
+      beforePreparing(sql);
       PreparedStatement statement =
           keys.wanted()
               ? prepare(sql, keys, options.timeoutMillis())

@@ -381,9 +381,13 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   public long[] executeTextBatch(StatementHandle handle, List<String> texts) throws SQLException {
     MetaStatement statement = textStatement(handle);
     MetaConnection connection = statement.connection();
+    // PostgreSQL's driver runs the queries of a batch, and discards their rows.
+    ExecutionOptions.Expected expected =
+        connection.postgres() == null
+            ? ExecutionOptions.Expected.COUNT
+            : ExecutionOptions.Expected.ANY;
     ExecutionOptions options =
-        new ExecutionOptions(
-            0, 0, ExecutionOptions.DEFAULT_FETCH_SIZE, ExecutionOptions.Expected.COUNT);
+        new ExecutionOptions(0, 0, ExecutionOptions.DEFAULT_FETCH_SIZE, expected);
     connection.lock(handle.id);
     try {
       Session session = connection.session();
@@ -416,8 +420,11 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     long[] counts = new long[texts.size()];
     for (int i = 0; i < counts.length; i++) {
       try {
-        counts[i] =
-            Math.max(0, statement.execute(texts.get(i), KeyRequest.NONE, options).updateCount());
+        MetaStatement.Outcome outcome = statement.execute(texts.get(i), KeyRequest.NONE, options);
+        counts[i] = Math.max(0, outcome.updateCount());
+        for (OpenResult rows = outcome.open(); rows != null; ) {
+          rows = rows.next() == null ? null : rows;
+        }
       } catch (SQLException e) {
         throw new BatchUpdateException(
             e.getMessage(), e.getSQLState(), e.getErrorCode(), Arrays.copyOf(counts, i), e);

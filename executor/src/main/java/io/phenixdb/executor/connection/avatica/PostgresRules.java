@@ -45,6 +45,12 @@ final class PostgresRules {
     return !requests.rollsBackInstead(statement);
   }
 
+  void beforePreparing(String sql) {
+    if (!isAborted()) {
+      LargeObjectSchema.provideFor(session, sql);
+    }
+  }
+
   void succeeded(PreparedStatement statement) {
     initial.follow(statement);
   }

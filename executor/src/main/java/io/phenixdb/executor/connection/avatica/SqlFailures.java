@@ -24,14 +24,24 @@ final class SqlFailures {
 
   /** For JDBC. */
   static SQLException sql(RuntimeException failure) {
+    return sql(failure, false);
+  }
+
+  /**
+   * For JDBC.
+   *
+   * @param postgres whether the connection has {@code compatibility=postgresql}
+   */
+  static SQLException sql(RuntimeException failure, boolean postgres) {
     if (failure instanceof DatabaseException known) {
-      return SqlErrors.of(known.code(), text(known), known);
+      return SqlErrors.of(
+          known.code(), postgres ? PostgresMessages.of(known, text(known)) : text(known), known);
     }
     if (failure instanceof AvaticaRuntimeException known) {
       return SqlErrors.of(known.getSqlState(), known.getErrorMessage(), known);
     }
     if (failure instanceof BatchFailure batch) {
-      SQLException known = sql(batch.failure());
+      SQLException known = sql(batch.failure(), postgres);
       return new BatchUpdateException(
           known.getMessage(), known.getSQLState(), 0, batch.counts(), known);
     }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.storage.column.type.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -76,14 +77,15 @@ final class ServerRows {
   void settings(CatalogRows rows) {
     Map<String, SettingDefinition> settings = new TreeMap<>(SettingDefinition.all());
     settings.forEach((name, definition) -> {
-      String value = context.setting(name);
+      String shown = context.setting(name);
+      String value = Timeouts.includes(name) ? definition.canonical().apply(shown) : shown;
       rows.add(
           "name",
           name,
           "setting",
           value,
           "unit",
-          name.endsWith("_timeout") && type(value).equals("integer") ? "ms" : null,
+          Timeouts.includes(name) ? "ms" : null,
           "short_desc",
           definition.description(),
           "context",
