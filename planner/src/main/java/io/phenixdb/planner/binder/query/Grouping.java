@@ -14,6 +14,7 @@ import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -308,6 +310,16 @@ final class Grouping {
           calls.add(call(use, inputs));
           ids.add(column.getIndex());
         });
+    if (ids.isEmpty()) {
+      // Calcite cannot prune the columns of an aggregation that has none.
+      RelDataType count = binder.make().type(DataType.BIGINT, false);
+      calls.add(
+          call(
+              new AggregateUse(
+                  AggregateFunction.COUNT_ROWS, List.of(), false, null, List.of(), count),
+              inputs));
+      ids.add(algebra.newColumn(count).getIndex());
+    }
     RelNode input = inputs.isEmpty() ? rows.rel() : algebra.project(rows, inputs, null);
     /* An aggregation computes each grouping set once, so repeated sets need further ones. */
     List<Set<ImmutableBitSet>> layers = new ArrayList<>();
