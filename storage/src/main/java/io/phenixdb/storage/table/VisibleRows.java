@@ -16,9 +16,7 @@ public final class VisibleRows {
         continue;
       }
       if (unit.lastRowId() - first == count - 1 && unit.visiblePrefix(snapshot) == count) {
-        for (long rowId = first; rowId < Math.min(limit, first + count); rowId++) {
-          visible.add(rowId);
-        }
+        visible.addRange(first, Math.min(limit, first + count));
         continue;
       }
       for (int row = 0; row < count && unit.rowId(row) < limit; row++) {

@@ -71,6 +71,13 @@ public final class RowIdSet implements RowFilter {
     words[word] |= bit;
   }
 
+  /** Adds the row ids from one up to another, which is left out. */
+  public void addRange(long from, long to) {
+    for (long start = from; start < to; start = (start | 63) + 1) {
+      addWord(start, -1L << start & (to > (start | 63) ? -1L : ~(-1L << to)));
+    }
+  }
+
   /** Takes a row id out; false when it is not there. */
   public boolean remove(long rowId) {
     if (!accepts(rowId)) {

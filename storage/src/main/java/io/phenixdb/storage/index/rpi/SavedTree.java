@@ -36,7 +36,8 @@ record SavedTree(
    * @param standing null if the store has all rows already; for version 1 of the format, those that
    *     it is to take
    */
-  record Rows(VectorStore store, @Nullable RowFilter standing, float squaredNormBound) {
+  record Rows(
+      VectorStore store, SlotRanks slots, @Nullable RowFilter standing, float squaredNormBound) {
     boolean isVersion1() {
       return standing != null;
     }
@@ -45,7 +46,7 @@ record SavedTree(
     int slot(long rowId) {
       return standing != null && standing.accepts(rowId)
           ? store.addStored(rowId, squaredNormBound)
-          : store.find(rowId);
+          : slots.find(rowId);
     }
   }
 
@@ -98,7 +99,7 @@ record SavedTree(
     Calibration calibration = Calibration.read(in);
     long builtSize = in.readLong();
     long insertedSinceBuild = in.readLong();
-    Node root = readNode(in, new Rows(store, standing, bound[0]), codec, 0);
+    Node root = readNode(in, new Rows(store, new SlotRanks(store), standing, bound[0]), codec, 0);
     return new SavedTree(space, codec, calibration, root, builtSize, insertedSinceBuild);
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RowIdSetTest {
@@ -71,6 +72,17 @@ class RowIdSetTest {
       assertArrayEquals(ids, before.toArray());
       assertEquals(model.size(), set.size());
       assertArrayEquals(model.stream().mapToLong(Long::longValue).toArray(), set.toArray());
+    }
+  }
+
+  @Test
+  void aRangeAddsExactlyItsIds() {
+    for (long from : new long[] {1, 63, 64, 65_500, 1L << 40}) {
+      for (long to = from; to < from + 200; to++) {
+        RowIdSet set = new RowIdSet();
+        set.addRange(from, to);
+        assertArrayEquals(LongStream.range(from, to).toArray(), set.toArray());
+      }
     }
   }
 }
