@@ -111,7 +111,8 @@ public final class Login {
    */
   public Identity authenticate(String user, String password, String database) {
     String secret = password.isEmpty() ? BEARER.orElse("") : password;
-    if (SignedTokens.isJwt(secret) && !roles().isOpen()) {
+    // In this order, a database without roles never loads the signature library.
+    if (!roles().isOpen() && SignedTokens.isJwt(secret)) {
       try {
         return mayLogIn(ofToken(user, secret, accessOf(database)));
       } catch (DatabaseException refused) {
