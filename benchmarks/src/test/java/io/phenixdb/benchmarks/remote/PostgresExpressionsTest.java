@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.phenixdb.integrations.testing.TestPostgres;
 import io.phenixdb.sqltests.expression.ExpressionCampaign;
 import io.phenixdb.sqltests.expression.ExpressionCampaign.Difference;
 import java.nio.file.Files;
@@ -14,7 +15,9 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,9 +57,8 @@ class PostgresExpressionsTest {
           // A REAL beside an exact number is a DOUBLE. Rounding keeps the type.
           "AS numeric\\S* (NOT )?IN \\(.* AS real\\)",
           "^(CEIL|FLOOR|ROUND|TRUNC).*'3.4e38' AS real",
-          // PostgreSQL 15 overflows or rounds here, and its zones have other local mean times.
+          // PostgreSQL 15 overflows here, and its zones have other local mean times.
           "^RIGHT.*-2147483648",
-          "^WIDTH_BUCKET.*(1e308.* not -2147483648|'(1e-20|\\d{40}[\\d.]*)' AS numeric)",
           "^(?=.*Europe/Oslo).*BC' AS date\\)",
           // A bare number in the place of an interval counts days.
           "AS time\\w*\\) [-+] CAST\\('-?[\\d.]+' AS .* as UNTYPED_",
@@ -103,28 +105,48 @@ class PostgresExpressionsTest {
     return String.join("\n", examples.stream().filter(known.asPredicate().negate()).toList());
   }
 
-  @Test
-  void mostAnswersAreEqualAndEveryKindOfDifferenceIsBounded() throws Exception {
-    long seed = Long.getLong("phenix.test.seed", 39);
-    int count = 5_000 * Integer.getInteger("phenix.test.scale", 1);
+  private static ExpressionCampaign compare(TestPostgres postgres, long seed, int count)
+      throws Exception {
     ExpressionCampaign campaign = new ExpressionCampaign(seed);
-    try (DatabaseServer postgres = PostgresServer.start();
+    try (postgres;
         DatabaseServer phenix = DatabaseServer.phenixForPostgres()) {
-      assumeTrue(postgres != null, "PostgreSQL is not installed");
-      try (Connection owner = postgres.connect();
+      try (Connection owner = DriverManager.getConnection(postgres.url("postgres"));
           Statement statement = owner.createStatement()) {
         // Texts are ordered by code points, and letters of all scripts have a case.
         statement.execute(
             "CREATE DATABASE expressions TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C.UTF-8'");
       }
       String texts = "&prepareThreshold=0";
-      try (Connection reference =
-              DriverManager.getConnection(
-                  postgres.url().replace("/postgres?", "/expressions?") + texts);
+      try (Connection reference = DriverManager.getConnection(postgres.url("expressions") + texts);
           Connection database = DriverManager.getConnection(phenix.url() + texts)) {
         campaign.compareWithPostgres(database, reference, count);
       }
     }
+    return campaign;
+  }
+
+  /**
+   * The values that differ. PostgreSQL 15 miscomputes {@code width_bucket} near a bound, so release
+   * 18 judges that function.
+   */
+  private static List<String> differentValues(
+      ExpressionCampaign usual, ExpressionCampaign release18) {
+    Predicate<String> isBucket = example -> example.startsWith("WIDTH_BUCKET");
+    return Stream.concat(
+            usual.found(Difference.VALUE).stream().filter(isBucket.negate()),
+            release18.found(Difference.VALUE).stream().filter(isBucket))
+        .toList();
+  }
+
+  @Test
+  void mostAnswersAreEqualAndEveryKindOfDifferenceIsBounded() throws Exception {
+    assumeTrue(TestPostgres.isInstalled(), "PostgreSQL is not installed");
+    assumeTrue(TestPostgres.version18().isPresent(), "PHENIX_POSTGRES_18_BIN is not set");
+    long seed = Long.getLong("phenix.test.seed", 39);
+    int count = 5_000 * Integer.getInteger("phenix.test.scale", 1);
+    ExpressionCampaign campaign = compare(TestPostgres.startWithDefaults(), seed, count);
+    ExpressionCampaign release18 =
+        compare(TestPostgres.start(TestPostgres.version18().orElseThrow()), seed, count);
     Files.createDirectories(Path.of(REPORT).getParent());
     Files.write(
         Path.of(REPORT),
@@ -146,7 +168,7 @@ class PostgresExpressionsTest {
                                 campaign.count(kind) <= count * maxShare(kind),
                                 kind + ": " + campaign.count(kind) + " of " + count))),
         () -> assertEquals(List.of(), campaign.found(Difference.INTERNAL_ERROR)),
-        () -> assertEquals("", unknown(campaign.found(Difference.VALUE), KNOWN_VALUES)),
+        () -> assertEquals("", unknown(differentValues(campaign, release18), KNOWN_VALUES)),
         () ->
             assertEquals(
                 "",

@@ -45,6 +45,9 @@ record EdgeValue(int number, String type, @Nullable String text) {
       numeric[]|{1.0,2.50}
       inet|10.1.2.3|10.1.2.3/8|::1
       cidr|10.0.0.0/8
+      money|0|-1234.56|0.05
+      xml|<a>1</a>|a &amp; b
+      point|(0,0)|(1.5,-2)
       varbit||1010|0110
       int4range|empty|[1,5)|[5,)
       numrange|[1.0,2.5]|(,1)
