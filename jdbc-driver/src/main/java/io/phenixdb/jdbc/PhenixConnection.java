@@ -61,7 +61,7 @@ public final class PhenixConnection extends AvaticaConnection {
   /** Ends the version checks of the Hibernate dialects, which cannot see the transaction's mode. */
   private static final String OPTIONAL_LOCK = " for share /* unless read only */";
 
-  private final Properties clientInfo = new Properties();
+  private final ClientInfo clientInfo = new ClientInfo(this);
   private final OpenStatements statements;
   private final @Nullable TimeZone timeZone;
   private final ReportedProduct product;
@@ -247,7 +247,7 @@ public final class PhenixConnection extends AvaticaConnection {
     }
   }
 
-  private void run(String sql) throws SQLException {
+  void run(String sql) throws SQLException {
     try (Statement statement = createStatement()) {
       statement.execute(sql);
     }
@@ -531,58 +531,32 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public void setClientInfo(String name, @Nullable String value) throws SQLClientInfoException {
-    if (!PhenixDatabaseMetaData.CLIENT_INFO.contains(name)) {
-      String message = "there is no client info property '" + name + "'";
-      if (!mode.isPostgres()) {
-        throw SqlErrors.clientInfo(message);
-      }
-      SQLWarning warning = new SQLWarning(message, "01000");
-      if (warnings == null) {
-        warnings = warning;
-      } else {
-        warnings.setNextWarning(warning);
-      }
-      return;
-    }
-    if (name.equals(PhenixDatabaseMetaData.APPLICATION_NAME)) {
-      try {
-        run("SET application_name = '" + (value == null ? "" : value).replace("'", "''") + "'");
-      } catch (SQLException e) {
-        throw SqlErrors.clientInfo(e, name);
-      }
-    }
-    if (value == null) {
-      clientInfo.remove(name);
-    } else {
-      clientInfo.setProperty(name, value);
-    }
+    clientInfo.set(name, value);
   }
 
-  /** Replaces all properties: those that are not given are cleared. */
   @Override
   public void setClientInfo(Properties properties) throws SQLClientInfoException {
-    for (String name : clientInfo.stringPropertyNames()) {
-      if (properties.getProperty(name) == null) {
-        setClientInfo(name, null);
-      }
-    }
-    for (String name : properties.stringPropertyNames()) {
-      setClientInfo(name, properties.getProperty(name));
-    }
+    clientInfo.replace(properties);
   }
 
   @Override
   public @Nullable String getClientInfo(String name) throws SQLException {
-    checkOpen();
-    return clientInfo.getProperty(name);
+    return getClientInfo().getProperty(name);
   }
 
   @Override
   public Properties getClientInfo() throws SQLException {
     checkOpen();
-    Properties copy = new Properties();
-    copy.putAll(clientInfo);
-    return copy;
+    return clientInfo.copy();
+  }
+
+  void warn(String message) {
+    SQLWarning warning = new SQLWarning(message, "01000");
+    if (warnings == null) {
+      warnings = warning;
+    } else {
+      warnings.setNextWarning(warning);
+    }
   }
 
   @Override

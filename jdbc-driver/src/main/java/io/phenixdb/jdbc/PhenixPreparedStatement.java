@@ -3,6 +3,7 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.program.Program;
 import io.phenixdb.jdbc.spi.Execution;
+import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
@@ -140,8 +141,8 @@ final class PhenixPreparedStatement extends BindingStatement
       if (program != null) {
         return batchOf(program, lists);
       }
-      return keysWanted
-          ? owner.inOneTransaction(() -> batchWithKeys(lists))
+      return keysWanted || (owner.mode().isPostgres() && !prepared.columns.isEmpty())
+          ? owner.inOneTransaction(() -> batchWithRows(lists))
           : owner.database().executePreparedBatch(handle, lists);
     } catch (BatchUpdateException e) {
       throw owner.mode().batchFailure(e, lists.size());
@@ -160,18 +161,16 @@ final class PhenixPreparedStatement extends BindingStatement
         steps -> steps.batch(each, lists));
   }
 
-  /** Keys come back an execution at a time; the rows are gathered. */
-  private long[] batchWithKeys(List<List<@Nullable Object>> lists) throws SQLException {
+  /** Runs the sets one by one. Their rows become the generated keys if those are wanted. */
+  private long[] batchWithRows(List<List<@Nullable Object>> lists) throws SQLException {
+    ExecutionOptions options =
+        outcome.options(0, getFetchSize(), keysWanted ? Expected.COUNT : Expected.ANY);
     long[] counts = new long[lists.size()];
     BufferedRows keyRows = null;
     ResultColumns keyColumns = null;
     for (int i = 0; i < counts.length; i++) {
       try {
-        Execution execution =
-            owner
-                .database()
-                .executePrepared(
-                    handle, lists.get(i), outcome.options(0, getFetchSize(), Expected.COUNT));
+        Execution execution = owner.database().executePrepared(handle, lists.get(i), options);
         counts[i] = Math.max(0, execution.updateCount());
         Execution.Rows rows = execution.rows();
         if (rows != null) {
@@ -186,7 +185,7 @@ final class PhenixPreparedStatement extends BindingStatement
             e.getMessage(), e.getSQLState(), e.getErrorCode(), Arrays.copyOf(counts, i), e);
       }
     }
-    if (keyColumns != null && keyRows != null) {
+    if (keysWanted && keyColumns != null && keyRows != null) {
       outcome.acceptKeys(keyColumns, keyRows);
     }
     return counts;

@@ -49,7 +49,7 @@ final class TransactionCommands {
   }
 
   Outcome lock(Command.LockTables lock, CommandContext context) {
-    if (lock.explicit()) {
+    if (lock.explicit() && context.session().autoCommit()) {
       requireTransaction("LOCK TABLE", context.session());
     }
     // A transaction that cannot write has its snapshot, which protects it as an intention lock

@@ -22,8 +22,14 @@ import java.sql.SQLException;
 import java.sql.SQLXML;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,6 +48,7 @@ import javax.xml.transform.stax.StAXResult;
 import javax.xml.transform.stax.StAXSource;
 import javax.xml.transform.stream.StreamResult;
 import javax.xml.transform.stream.StreamSource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -170,6 +177,10 @@ class PostgresHabitsTest extends BothUrls {
       assertArrayEquals(new int[] {0, 1}, batch.executeBatch());
       batch.executeUpdate("DELETE FROM seat", new String[] {"id"});
       assertEquals(List.of("7"), rows(batch.getGeneratedKeys()));
+      PreparedStatement returning =
+          connection.prepareStatement("INSERT INTO seat VALUES (8) RETURNING id");
+      returning.addBatch();
+      assertArrayEquals(new int[] {1}, returning.executeBatch());
     }
   }
 
@@ -263,6 +274,55 @@ class PostgresHabitsTest extends BothUrls {
       assertEquals("{(1,1),(0,0);(3,3),(2,2)}", row.getString(3));
       assertEquals(new PGbox(2, 2, 3, 3), ((Object[]) row.getArray(3).getArray())[1]);
       assertState("0A000", () -> query(connection, "SELECT box '0,0,1,4' = box '0,0,2,2'"));
+    }
+  }
+
+  @Test
+  void severalTransactionsMayWriteTheFirstLargeObject(@TempDir Path folder) throws Exception {
+    String url = "jdbc:phenix:" + folder;
+    int writers = 4;
+    CyclicBarrier start = new CyclicBarrier(writers);
+    Callable<Integer> writer =
+        () -> {
+          try (Connection connection = compatible(url)) {
+            connection.setAutoCommit(false);
+            PreparedStatement insert = connection.prepareStatement("INSERT INTO photo VALUES (?)");
+            start.await();
+            insert.setBlob(1, new SerialBlob(new byte[] {7}));
+            int count = insert.executeUpdate();
+            connection.commit();
+            return count;
+          }
+        };
+    try (Connection connection = compatible(url);
+        ExecutorService threads = Executors.newFixedThreadPool(writers)) {
+      run(connection, "CREATE TABLE photo (image oid)");
+      for (Future<Integer> count : threads.invokeAll(Collections.nCopies(writers, writer))) {
+        assertEquals(1, count.get());
+      }
+    }
+    try (Connection reopened = compatible(url)) {
+      assertEquals(
+          Collections.nCopies(writers, "\\x07"),
+          query(reopened, "SELECT lo_get(image) FROM photo"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void lockTableMayBeginATransaction(String url) throws SQLException {
+    try (Connection compatible = compatible(url);
+        Connection standard = connect(url)) {
+      run(standard, "CREATE TABLE gate (id int)");
+      for (Connection holder : List.of(compatible, standard)) {
+        assertState("25P01", () -> run(holder, "LOCK TABLE gate"));
+        holder.setAutoCommit(false);
+        run(holder, "LOCK TABLE gate");
+        assertEquals(
+            List.of("AccessExclusiveLock"),
+            query(holder, "SELECT mode FROM pg_locks WHERE relation = 'gate'::regclass"));
+        holder.commit();
+      }
     }
   }
 }
