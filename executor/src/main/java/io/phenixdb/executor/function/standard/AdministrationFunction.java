@@ -18,7 +18,6 @@ import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.value.Errors;
-import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -62,6 +61,11 @@ public enum AdministrationFunction implements ComputedFunction {
   private static final Pattern SIZE =
       Pattern.compile("([+-]?[\\d.]{1,40}(?:e[+-]?\\d{1,3})?)\\s*(?:bytes|b|([kmgtp])b)?");
 
+  /** A part of a qualified name. In PostgreSQL, any character beyond ASCII counts as a letter. */
+  private static final Pattern NAME_PART =
+      Pattern.compile(
+          "\\G\\s*(?:\"(?<quoted>(?:[^\"]|\"\")++)\"|(?<word>(?![\\d$])[\\w$\\P{ASCII}]+))\\s*(?<dot>\\.)?");
+
   private final Declaration declaration;
 
   AdministrationFunction(Declaration declaration) {
@@ -102,19 +106,17 @@ public enum AdministrationFunction implements ComputedFunction {
 
   private static List<String> identifiers(String text, boolean strict) {
     List<String> parts = new ArrayList<>();
-    SqlTokens token = new SqlTokens(text);
-    boolean more;
+    Matcher part = NAME_PART.matcher(text);
     do {
-      if (!token.nextSignificant()
-          || (token.kind() != SqlTokens.Kind.WORD && token.kind() != SqlTokens.Kind.NAME)
-          || !token.unclosed().isEmpty()
-          || token.identifier().isEmpty()) {
+      if (!part.find()) {
         throw invalid(text, "identifier");
       }
-      parts.add(token.identifier());
-      more = token.nextSignificant();
-    } while (token.is('.'));
-    if (more && strict) {
+      parts.add(
+          part.group("quoted") instanceof String quoted
+              ? quoted.replace("\"\"", "\"")
+              : part.group("word").toLowerCase(Locale.ROOT));
+    } while (part.group("dot") != null);
+    if (strict && part.end() < text.length()) {
       throw invalid(text, "identifier");
     }
     return parts;

@@ -25,18 +25,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Node;
 
-/** The XML functions. The parser's {@code XmlSyntax} turns their keywords into arguments. */
+/**
+ * The XML functions. The parser's {@code XmlSyntax} turns their keywords into arguments, and those
+ * signatures are hidden.
+ */
 public enum XmlFunction implements ComputedFunction {
-  XMLELEMENT(takes(VARCHAR, INTEGER, ANY).repeating().gives(XML).seesNulls()),
-  XMLFOREST(takes(VARCHAR, ANY).repeating().gives(XML).seesNulls().nullable()),
+  XMLELEMENT(takes(VARCHAR, INTEGER, ANY).repeating().gives(XML).seesNulls().hidden()),
+  XMLFOREST(takes(VARCHAR, ANY).repeating().gives(XML).seesNulls().nullable().hidden()),
   XMLCONCAT(takes(XML, XML).repeating().gives(XML).seesNulls()),
   XMLAGG(takes(array(XML)).gives(XML).nullable().named("$XMLAGG").hidden()),
   XMLCOMMENT(takes(VARCHAR).gives(XML)),
-  XMLPI(takes(VARCHAR, VARCHAR).requiring(1).gives(XML)),
+  XMLPI(takes(VARCHAR, VARCHAR).requiring(1).gives(XML).hidden()),
   /** Arguments: whether it must be a document, text. */
-  XMLPARSE(takes(BOOLEAN, VARCHAR).gives(XML)),
+  XMLPARSE(takes(BOOLEAN, VARCHAR).gives(XML).hidden()),
   /** Arguments: whether it must be a document, value. */
-  XMLSERIALIZE(takes(BOOLEAN, XML).gives(VARCHAR)),
+  XMLSERIALIZE(takes(BOOLEAN, XML).gives(VARCHAR).hidden()),
   XML_IS_WELL_FORMED(
       takes(VARCHAR).gives(BOOLEAN).named("XML_IS_WELL_FORMED", "XML_IS_WELL_FORMED_CONTENT")),
   XML_IS_WELL_FORMED_DOCUMENT(takes(VARCHAR).gives(BOOLEAN)),

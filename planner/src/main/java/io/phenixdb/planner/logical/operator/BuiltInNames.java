@@ -26,7 +26,7 @@ public final class BuiltInNames {
       time_bucket_gapfill timestampadd to_regclass to_regnamespace to_regproc to_regprocedure to_regrole
       to_regtype tumble unnest week year
       json_agg_strict json_object_agg_strict jsonb_agg_strict jsonb_object_agg_strict range_agg range_intersect_agg
-      aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod
+      aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod xmlagg
       """;
 
   private static final Set<String> NAMES =
