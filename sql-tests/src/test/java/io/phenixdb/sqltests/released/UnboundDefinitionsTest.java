@@ -148,4 +148,31 @@ class UnboundDefinitionsTest {
     }
     return values;
   }
+
+  @Test
+  void aLaterBuiltInFunctionDoesNotReplaceABoundOne() throws SQLException {
+    run(
+        "",
+        "CREATE FUNCTION area(n INT) RETURNS INT RETURN n * n",
+        "SET search_path = ''",
+        "CREATE VIEW main.mixed AS SELECT main.area(2) + area(box '0,0,1,3') AS v");
+    try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
+        Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
+      long function = engine.catalog().overloads(new QualifiedName("main", "area")).getFirst().id();
+      ViewDefinition view =
+          new ViewDefinition(
+              transaction.newObjectId(),
+              new QualifiedName("main", "early"),
+              "SELECT area(3)",
+              List.of("v"));
+      transaction.change(new CatalogChange.CreateView(view, false));
+      transaction.change(
+          new CatalogChange.Bind(
+              List.of(
+                  new Binding(
+                      view.id(), view.sql(), Dialect.STANDARD, List.of(Reference.to(function))))));
+      transaction.commit();
+    }
+    assertEquals(List.of("9", "7.0"), run("", "SELECT v FROM early", "SELECT v FROM mixed"));
+  }
 }

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -64,11 +65,25 @@ public final class UserFunctionNames {
         names.size() == 1
             ? Catalog.DEFAULT_SCHEMA
             : context.schemaNamed(names.get(names.size() - 2));
-    return names.size() == 1 && BuiltInNames.contains(names.getFirst())
-        ? List.of()
-        : context.catalog().overloads(new QualifiedName(schema, names.getLast())).stream()
+    List<FunctionDefinition> used =
+        context.catalog().overloads(new QualifiedName(schema, names.getLast())).stream()
             .filter(each -> binding.uses(Reference.to(each.id())))
             .toList();
+    return !used.isEmpty() && names.size() == 1 && meansBuiltIn(names.getFirst(), binding)
+        ? List.of()
+        : used;
+  }
+
+  /**
+   * A text qualifies its calls of a user's function if a built-in one has that name. One that does
+   * not was stored before the built-in function existed.
+   */
+  private static boolean meansBuiltIn(String name, Binding binding) {
+    return BuiltInNames.contains(name)
+        && Pattern.compile(
+                "\\.\\s*\"?" + Pattern.quote(name) + "\"?\\s*\\(", Pattern.CASE_INSENSITIVE)
+            .matcher(binding.sql())
+            .find();
   }
 
   /** The grammar has keywords, in upper case, for these aggregates that are not built in. */

@@ -162,7 +162,7 @@ public final class PartitionConditions {
         ? null
         : new Binding(
             table.id(),
-            "",
+            String.join(", ", keys),
             all.isEmpty() ? null : all.getFirst().dialect(),
             all.stream().flatMap(each -> each.references().stream()).toList());
   }
