@@ -178,7 +178,7 @@ abstract class ColumnAccessor implements Cursor.Accessor {
   }
 
   @Override
-  public final byte getByte() throws SQLException {
+  public byte getByte() throws SQLException {
     return isNull() ? 0 : (byte) inRange(readLong(), Byte.MIN_VALUE, Byte.MAX_VALUE, "byte");
   }
 

@@ -84,6 +84,12 @@ final class PostgresAccessor extends TextAccessor {
     }
   }
 
+  /** PostgreSQL's driver reads a blank text as the byte 0, though as no other number. */
+  @Override
+  public byte getByte() throws SQLException {
+    return isNull() || readText().isBlank() ? 0 : super.getByte();
+  }
+
   private boolean isMoney() {
     return postgres.name().equals("money");
   }

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class DriverDifferentialTest extends BothUrls {
   private static final long SEED = Long.getLong("phenix.seed", 1);
 
-  /** We refuse to read a date from a time of day, and a byte from an empty text. */
-  private static final String STRICTER = "time(tz)? .* getDate.*|text '' Byte";
+  /** We refuse to read a date from a time of day. */
+  private static final String STRICTER = "time(tz)? .* getDate.*";
 
   private record Run(Observations behaviour, Observations values) {}
 
