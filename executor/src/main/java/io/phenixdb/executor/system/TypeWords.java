@@ -6,7 +6,6 @@ import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.SchemaMember;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -32,7 +31,8 @@ record TypeWords(
     @Nullable String udtName) {
 
   static TypeWords of(DataType type, Reading reading) {
-    TypeDefinition own = type.definedId() == 0 ? null : reading.catalog().type(type.definedId());
+    SchemaMember own =
+        type.definedId() == 0 ? null : SchemaMember.of(reading.catalog(), type.definedId());
     if (own != null) {
       String schema = reading.schema(own.name().schema());
       return new TypeWords("USER-DEFINED", null, null, null, null, null, schema, own.name().name());
@@ -87,9 +87,6 @@ record TypeWords(
     }
     if (PostgresType.of(oid) instanceof PostgresType known) {
       return named(known.sqlName(), SystemTableDefinitions.PG_CATALOG, known.typeName());
-    }
-    if (ObjectIds.relationOf(oid) != 0) {
-      oid = ObjectIds.relationOf(oid);
     }
     boolean array = ObjectIds.elementOf(oid) != 0;
     return SchemaMember.of(
@@ -180,7 +177,7 @@ record TypeWords(
 
   private static String schemaOfElements(DataType array, Reading reading) {
     long id = element(array).definedId();
-    TypeDefinition own = id == 0 ? null : reading.catalog().type(id);
+    SchemaMember own = id == 0 ? null : SchemaMember.of(reading.catalog(), id);
     return own == null ? SystemTableDefinitions.PG_CATALOG : reading.schema(own.name().schema());
   }
 

@@ -108,8 +108,9 @@ final class CatalogEditor {
 
   /** Adds or replaces a table, with the current state of its types. */
   void put(TableDefinition written) {
-    TypeUses.refuseRowsOfTables(written, id -> tables.get(id) != null);
-    TableDefinition table = TypeUses.current(written, types.byId());
+    // A manifest lists its tables in any order.
+    TableDefinition table =
+        TypeUses.current(written, types.byId(), id -> base == null || tables.get(id) != null);
     stored = stored.withTable(table.id(), tables.get(table.id()), table);
     tables = tables.with(table);
     touched.add(table.id());

@@ -83,7 +83,7 @@ public record TypeDefinition(
   }
 
   /** The definition with another state of an enumeration or composite type that it uses. */
-  TypeDefinition with(DataType current) {
+  public TypeDefinition with(DataType current) {
     return !type.uses(current.definedId())
         ? this
         : new TypeDefinition(

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Keeps columns in step with the types that users have defined. Stateless. */
 final class TypeUses {
@@ -15,9 +16,10 @@ final class TypeUses {
 
   /**
    * The table with its enumerations and composite types as they are now; 42704 when a type is not
-   * there any more.
+   * there any more. The planner keeps the row types of tables up to date.
    */
-  static TableDefinition current(TableDefinition table, Map<Long, TypeDefinition> types) {
+  static TableDefinition current(
+      TableDefinition table, Map<Long, TypeDefinition> types, LongPredicate isTable) {
     if (table.columns().stream()
         .allMatch(column -> column.domainId() == 0 && definedId(column.type()) == 0)) {
       return table;
@@ -32,7 +34,10 @@ final class TypeUses {
               if (used == 0) {
                 return column;
               }
-              DataType current = column.type().with(find(used, types, column).type());
+              DataType current =
+                  !types.containsKey(used) && isTable.test(used)
+                      ? withCurrentFields(column.type(), types)
+                      : column.type().with(find(used, types, column).type());
               return column
                   .withType(current)
                   .withInitial(InitialValue.withCodes(column.initial(), current));
@@ -41,18 +46,11 @@ final class TypeUses {
     return table.withColumns(columns);
   }
 
-  /** Raises 0A000 if the type of a column is the row type of a table. */
-  static void refuseRowsOfTables(TableDefinition table, LongPredicate isTable) {
-    for (ColumnDefinition column : table.columns()) {
-      long used = definedId(column.type());
-      if (used != 0 && isTable.test(used)) {
-        throw new DatabaseException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "column "
-                + column.name()
-                + " cannot have the row type of a table; use CREATE TYPE ... AS");
-      }
-    }
+  private static DataType withCurrentFields(DataType type, Map<Long, TypeDefinition> types) {
+    return type.parts()
+        .flatMap(part -> Stream.ofNullable(types.get(part.definedId())))
+        .map(TypeDefinition::type)
+        .reduce(type, DataType::with);
   }
 
   /** The id of the defined type that a type is, or is an array of; else 0. */

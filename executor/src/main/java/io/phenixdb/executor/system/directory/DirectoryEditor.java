@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.VersionDifference;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +49,12 @@ final class DirectoryEditor {
           byName = byName.with(name, id, present);
           oids = oids.with(new NamedObject(kind, id, name), present);
         };
+    if (member instanceof TypeDefinition
+        || member instanceof TableDefinition
+        || member instanceof ViewDefinition) {
+      byName = byName.with("_" + member.name().name(), id, present); // Its array type.
+    }
     if (member instanceof TypeDefinition type) {
-      byName = byName.with("_" + type.name().name(), id, present);
       type.checks().forEach(check -> part.accept(Kind.CHECK, check.name()));
     } else if (member instanceof TableDefinition table) {
       catalog.indexesOf(id).forEach(index -> names.add(index.name()));

@@ -102,7 +102,7 @@ public final class ObjectDirectory {
 
   /** The members that have an OID, or have a part, a row type or an array type with it. */
   public Stream<SchemaMember> withOid(long oid) {
-    long base = Math.max(ObjectIds.elementOf(oid), ObjectIds.relationOf(oid));
+    long base = ObjectIds.elementOf(oid);
     long id = (base == 0 ? oid : base) - ObjectIds.FIRST_OWN;
     if (catalog.tableOfIndex(id) instanceof TableDefinition table) {
       id = table.id();

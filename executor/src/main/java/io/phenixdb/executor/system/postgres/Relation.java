@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
@@ -49,9 +48,9 @@ record Relation(
     return 0;
   }
 
-  /** The type of its rows, or 0. A composite type and its relation have the same OID. */
+  /** The type of its rows, or 0. A row type and its relation have the same OID. */
   long typeOid() {
-    return hasRows() ? ObjectIds.rowOf(oid) : kind == COMPOSITE ? oid : 0;
+    return hasRows() || kind == COMPOSITE ? oid : 0;
   }
 
   /** Whether it has rows of columns, so that there is a type of them. */

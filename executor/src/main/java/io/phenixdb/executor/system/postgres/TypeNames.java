@@ -70,8 +70,8 @@ final class TypeNames {
     if (type != null) {
       return schemas.text(type.name(), this::exists);
     }
-    Relation relation = objects.relation(ObjectIds.relationOf(oid));
-    if (relation != null) {
+    Relation relation = objects.relation(oid);
+    if (relation != null && relation.hasRows()) {
       return schemas.text(relation.name(), name -> objects.relation(name) != null);
     }
     long own = ObjectIds.elementOf(oid);
@@ -95,7 +95,7 @@ final class TypeNames {
     Matcher array = ARRAY.matcher(name);
     if (array.matches()) {
       Long element = find(array.group(1));
-      return element == null || ObjectIds.relationOf(element) != 0 ? null : arrayOf(element);
+      return element == null ? null : arrayOf(element);
     }
     List<String> parts = ObjectNames.parts(name);
     TypeDefinition type = ObjectNames.find(parts, schemas, objects.catalog()::type);

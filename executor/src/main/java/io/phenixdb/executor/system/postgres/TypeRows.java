@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
@@ -83,30 +84,23 @@ final class TypeRows {
         .forEach((oid, type) -> {
           if (type.isDomain()) {
             domain(rows, oid, type);
-            array(
-                rows,
-                ObjectIds.arrayOf(oid),
-                "_" + type.name().name(),
-                objects.schemaOid(type.name().schema()),
-                oid);
+            array(rows, oid, type.name());
           } else if (type.type().row() != null) {
-            array(
-                rows,
-                ObjectIds.arrayOf(oid),
-                "_" + type.name().name(),
-                objects.schemaOid(type.name().schema()),
-                oid);
+            array(rows, oid, type.name());
           } else {
             enumeration(rows, oid, type);
           }
         });
     for (Relation relation : rows.wanted().relations()) {
+      if (relation.hasRows()) {
+        array(rows, relation.oid(), relation.name());
+      }
       if (relation.typeOid() != 0) {
         rows.add(
             "oid",
             relation.typeOid(),
             "typarray",
-            relation.hasRows() ? 0 : ObjectIds.arrayOf(relation.oid()),
+            ObjectIds.arrayOf(relation.oid()),
             "typname",
             relation.name().name(),
             "typnamespace",
@@ -210,6 +204,15 @@ final class TypeRows {
       case BOOL, TEXT, OID, FLOAT8, TIMESTAMPTZ, INTERVAL, INET, VARBIT -> true;
       default -> false;
     };
+  }
+
+  private void array(CatalogRows rows, long elementOid, QualifiedName element) {
+    array(
+        rows,
+        ObjectIds.arrayOf(elementOid),
+        "_" + element.name(),
+        objects.schemaOid(element.schema()),
+        elementOid);
   }
 
   private void array(CatalogRows rows, long oid, String name, long schema, long element) {

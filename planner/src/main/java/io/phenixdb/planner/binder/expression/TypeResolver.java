@@ -1,6 +1,5 @@
 package io.phenixdb.planner.binder.expression;
 
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.type.ExtendedTypeNameSpec;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
@@ -9,8 +8,8 @@ import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.logical.type.TableRowType;
 import io.phenixdb.planner.logical.type.TypeMapping;
-import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Reference;
@@ -19,7 +18,6 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.IntervalRange;
-import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Locale;
@@ -140,16 +138,7 @@ public final class TypeResolver {
     }
     if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
       context.note(names -> names.types.put(name.names, table));
-      return make.type(
-          DataType.of(
-              new RowType(
-                  table.id(),
-                  table.name().name(),
-                  Identifiers.text(table.name().schema())
-                      + "."
-                      + Identifiers.text(table.name().name()),
-                  DeclaredType.Row.of(table).asValue().fields())),
-          false);
+      return make.type(TableRowType.of(table), false);
     }
     String replacement = replacement(name.names.getLast());
     throw replacement != null

@@ -32,11 +32,6 @@ public final class ObjectIds {
     return oid >= RANGE + FIRST_OWN && oid < 2 * RANGE ? oid - RANGE : 0;
   }
 
-  /** The relation that {@link #rowOf} was made of; 0 for an OID of anything else. */
-  public static long relationOf(long oid) {
-    return oid >= 2 * RANGE && oid < 3 * RANGE ? oid - 2 * RANGE : 0;
-  }
-
   /** The rule that makes a view what it is. */
   public static long ruleOf(long viewOid) {
     return RANGE / 2 + viewOid;
@@ -45,11 +40,6 @@ public final class ObjectIds {
   /** The view that {@link #ruleOf} was made of. */
   public static long viewOf(long ruleOid) {
     return ruleOid - RANGE / 2;
-  }
-
-  /** The type of the rows of a table or view. */
-  public static long rowOf(long relationOid) {
-    return 2 * RANGE + relationOid;
   }
 
   /**

@@ -36,6 +36,7 @@ import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.SequencePlace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,6 +68,9 @@ public final class DumpScript {
   private final List<TableDefinition> tables;
   private final List<DumpStep> steps = new ArrayList<>();
 
+  /** The ids of the types and tables that are created already. */
+  private final Set<Long> written = new HashSet<>();
+
   /** The current schema; empty for an empty search path, and null at first. */
   private @Nullable String schema;
 
@@ -95,6 +99,7 @@ public final class DumpScript {
     DumpScript script = new DumpScript(catalog, state);
     script.definitions();
     script.tables.forEach(script::table);
+    permanent(catalog.types()).forEach(script::type);
     script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, state)));
     script.indexesAndViews();
     script.rules();
@@ -203,22 +208,35 @@ public final class DumpScript {
     permanent(catalog.sequences()).stream()
         .filter(sequence -> !identities.contains(sequence.id()))
         .forEach(sequence -> add(text.of(sequence)));
-    Set<Long> written = new HashSet<>();
-    permanent(catalog.types()).forEach(type -> type(type, written));
+    permanent(catalog.types()).stream().filter(type -> !usesTable(type)).forEach(this::type);
     catalog.functions().stream()
         .filter(function -> isPermanent(function.name().schema()))
         .sorted(Comparator.comparing(function -> function.traits().aggregate() != null))
         .forEach(function -> add(function, RoutineText.of(function, catalog, false)));
   }
 
-  /** A type, after those that it uses. */
-  private void type(TypeDefinition type, Set<Long> written) {
+  private boolean usesTable(TypeDefinition type) {
+    return type.type().parts().anyMatch(part -> catalog.table(part.definedId()) != null);
+  }
+
+  /** Creates the types that a column or a type uses, and the tables whose row types it uses. */
+  private void used(DataType type, long domainId) {
+    Stream.of(Stream.of(domainId), type.fieldDomains(), type.parts().map(DataType::definedId))
+        .flatMap(ids -> ids)
+        .forEach(id -> {
+          if (catalog.type(id) instanceof TypeDefinition other) {
+            type(other);
+          } else if (catalog.table(id) instanceof TableDefinition table) {
+            table(table);
+          }
+        });
+  }
+
+  private void type(TypeDefinition type) {
     if (!written.add(type.id())) {
       return;
     }
-    catalog.types().values().stream()
-        .filter(other -> type.uses(other.id()))
-        .forEach(other -> type(other, written));
+    used(type.type(), type.baseId());
     String defaultSql = isLate(type, type.defaultSql()) ? null : type.defaultSql();
     add(type, text.of(type.with(type.nullable(), defaultSql, checks(type, type.checks(), false))));
   }
@@ -232,6 +250,10 @@ public final class DumpScript {
   }
 
   private void table(TableDefinition table) {
+    if (!written.add(table.id())) {
+      return;
+    }
+    table.columns().forEach(column -> used(column.type(), column.domainId()));
     TableDraft plain = new TableDraft(table);
     plain.columns.replaceAll(column ->
         ColumnChanges.identified(

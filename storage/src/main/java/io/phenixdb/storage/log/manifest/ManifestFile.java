@@ -29,6 +29,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -199,13 +201,17 @@ public final class ManifestFile {
   }
 
   private static boolean hasTypeOfFifteenthVersion(CatalogContents catalog) {
+    Set<Long> tableIds =
+        catalog.tables().stream().map(TableDefinition::id).collect(Collectors.toSet());
     return Stream.concat(
             catalog.tables().stream()
                 .flatMap(table -> table.columns().stream())
                 .map(ColumnDefinition::type),
             catalog.types().stream().map(TypeDefinition::type))
         .flatMap(DataType::parts)
-        .anyMatch(type -> type.extension() != null && type.extension().needsManifest15());
+        .anyMatch(type ->
+            tableIds.contains(type.definedId())
+                || (type.extension() != null && type.extension().needsManifest15()));
   }
 
   private static boolean hasExtendedType(CatalogContents catalog) {

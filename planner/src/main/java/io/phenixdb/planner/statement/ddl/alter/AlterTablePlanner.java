@@ -182,10 +182,19 @@ public record AlterTablePlanner(DdlScope scope) {
         }
       }
     }
+    RowTypeUsers users = new RowTypeUsers(scope, table);
+    users.requireNoCycle(statement);
+    return users.exist()
+        ? users.around(statement, now -> new AlterTablePlanner(now).applied(table, statement))
+        : applied(table, statement);
+  }
+
+  private Command applied(TableDefinition table, AlterTable statement) {
     Alteration alteration = new Alteration(scope, table);
     for (SqlNode action : statement.actions()) {
       apply(alteration, action);
     }
+    alteration.after.addAll(new RowTypeUsers(scope, alteration.draft.definition()).changes());
     alteration.onlyRenames =
         statement.actions().stream()
             .allMatch(action -> action instanceof RenameColumn || RenamePlanner.renames(action));

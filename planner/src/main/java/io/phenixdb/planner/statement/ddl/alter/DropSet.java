@@ -344,8 +344,8 @@ public final class DropSet {
       }
     }
     catalog.aggregatesCalling(id).forEach(aggregate -> cascade(object, aggregate));
-    if (object instanceof TypeDefinition type) {
-      addColumnsOf(type);
+    if (object instanceof TypeDefinition || object instanceof TableDefinition) {
+      addColumnsOf(object);
     } else if (object instanceof SequenceDefinition sequence) {
       catalog.tablesDrawingFrom(id).stream()
           .filter(table -> !objects.containsKey(table.id()))
@@ -372,7 +372,7 @@ public final class DropSet {
     return ColumnChanges.identified(column, IdentityKind.NONE, 0);
   }
 
-  private void addColumnsOf(TypeDefinition type) {
+  private void addColumnsOf(SchemaMember type) {
     long id = type.id();
     catalog.tablesOfType(id).forEach(table -> cascade(type, table));
     for (TableDefinition table : catalog.tablesUsing(id)) {
@@ -422,7 +422,7 @@ public final class DropSet {
   }
 
   private void addColumn(
-      TypeDefinition type, SchemaMember owner, String name, Function<DdlScope, Command> drop) {
+      SchemaMember type, SchemaMember owner, String name, Function<DdlScope, Command> drop) {
     if (!objects.containsKey(owner.id())) {
       String column = "column " + name + " of " + title(owner);
       requireCascade(title(type), column);

@@ -1,12 +1,14 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.planner.logical.type.TableRowType;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -26,10 +28,11 @@ import org.apache.calcite.sql.SqlNode;
  * Then they are converted as ALTER COLUMN ... TYPE converts them. Immutable.
  *
  * @param place where errors point to
+ * @param type a composite type, or a table for its row type
  * @param dropped the names of the attributes that are dropped; one may be added again
  */
 public record StoredRowValues(
-    DdlScope scope, SqlNode place, TypeDefinition type, Set<String> dropped) {
+    DdlScope scope, SqlNode place, SchemaMember type, Set<String> dropped) {
 
   private List<TableDefinition> tables() {
     return scope.catalog().tablesUsing(type.id()).stream()
@@ -100,7 +103,10 @@ public record StoredRowValues(
   }
 
   private Command converted(TableDefinition table, DdlScope now) {
-    DataType changed = Objects.requireNonNull(now.catalog().type(type.id())).type();
+    DataType changed =
+        now.catalog().type(type.id()) instanceof TypeDefinition composite
+            ? composite.type()
+            : TableRowType.of(Objects.requireNonNull(now.catalog().table(type.id())));
     Alteration alteration =
         new Alteration(now, Objects.requireNonNull(now.catalog().table(table.id())));
     for (ColumnDefinition column : table.columns()) {

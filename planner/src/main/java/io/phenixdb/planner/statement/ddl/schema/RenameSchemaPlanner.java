@@ -4,6 +4,7 @@ import io.phenixdb.parser.ddl.RenameSchema;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.alter.IndexRenewal;
+import io.phenixdb.planner.statement.ddl.alter.RowTypeUsers;
 import io.phenixdb.planner.statement.ddl.alter.TypePlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -61,8 +63,17 @@ public final class RenameSchemaPlanner {
     moveAccess();
 
     changes.add(new CatalogChange.DropSchema(oldName));
-    return new Command.ChangeCatalog(
-        statement.title(), changes, FunctionBodies.warning(scope.catalog(), oldName, _ -> true));
+    Command moved =
+        new Command.ChangeCatalog(
+            statement.title(),
+            changes,
+            FunctionBodies.warning(scope.catalog(), oldName, _ -> true));
+    List<Function<DdlScope, Command>> stages = new ArrayList<>(List.of(_ -> moved));
+    Catalog.inSchema(catalog.tables(), oldName).values().stream()
+        .map(table -> new RowTypeUsers(scope, table))
+        .filter(RowTypeUsers::exist)
+        .forEach(users -> stages.add(users.refresh(statement.title())));
+    return stages.size() == 1 ? moved : scope.inStages(statement.title(), stages);
   }
 
   private void requireMovable() {
