@@ -11,8 +11,13 @@ Statement AlterDatabaseTail(Span s) :
     final int number;
     final SqlIdentifier setting;
     final SqlNode value;
+    final SqlIdentifier database;
+    final Statement statement;
 }
 {
+    LOOKAHEAD({ getToken(2).kind == SET || getToken(2).kind == RESET })
+    database = SimpleIdentifier() statement = AlterSystemTail(s, database) { return statement; }
+|
     LOOKAHEAD({ getToken(1).kind == ADD && getToken(2).image.equalsIgnoreCase("SHARDS") })
     <ADD> SimpleIdentifier() ifNone = IfNotExists() number = UnsignedIntLiteral()
     { return new AlterShards(s.end(this), ifNone ? AlterShards.Action.ADD_IF_NONE : AlterShards.Action.ADD, number); }

@@ -177,7 +177,7 @@ Statement ResetStatement() :
 }
 
 /** SET name {= | TO} {value | DEFAULT}, RESET {name | ALL}: for the whole system. */
-Statement AlterSystemTail(Span s) :
+Statement AlterSystemTail(Span s, SqlIdentifier database) :
 {
     SqlIdentifier name = null;
     SqlNode value = null;
@@ -191,7 +191,7 @@ Statement AlterSystemTail(Span s) :
     |
         <RESET> ( <ALL> | name = CompoundIdentifier() )
     )
-    { return new AlterSystem(s.end(this), name, value); }
+    { return new AlterSystem(s.end(this), name, value, database); }
 }
 
 Statement UseStatement() :

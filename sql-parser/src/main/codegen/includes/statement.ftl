@@ -40,7 +40,7 @@ SqlNode SqlStmt() :
         <ALTER> { s = span(); } <POLICY> statement = PolicyTail(s, false)
     |
         LOOKAHEAD(2)
-        <ALTER> { s = span(); } <SYSTEM> statement = AlterSystemTail(s)
+        <ALTER> { s = span(); } <SYSTEM> statement = AlterSystemTail(s, null)
     |
         LOOKAHEAD(2)
         <ALTER> { s = span(); } <DATABASE> statement = AlterDatabaseTail(s)

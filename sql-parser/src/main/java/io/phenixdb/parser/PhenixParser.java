@@ -62,7 +62,8 @@ public final class PhenixParser {
     if (foreign != null) {
       return foreign;
     }
-    String sql = JdbcEscapes.resolved(PostgresSpellings.normalized(text));
+    String sql =
+        JdbcEscapes.resolved(PostgresSpellings.normalized(StorageProperties.removedFrom(text)));
     List<StatementScanner.Piece> pieces = StatementScanner.split(sql);
     if (pieces.isEmpty()) {
       throw ParseError.of(

@@ -51,24 +51,6 @@ final class PostgresObjects {
   private static final Set<String> ROUTINES =
       Set.of("FUNCTION", "PROCEDURE", "ROUTINE", "AGGREGATE");
 
-  /** Actions of ALTER TABLE on properties that nothing here depends on. */
-  private static final String[] TABLE_PROPERTIES = {
-    "REPLICA IDENTITY",
-    "CLUSTER ON",
-    "SET WITHOUT OIDS",
-    "SET WITHOUT CLUSTER",
-    "SET (",
-    "RESET (",
-    "SET TABLESPACE",
-    "SET LOGGED",
-    "SET UNLOGGED"
-  };
-
-  /** ALTER TABLE sets these for a view. */
-  private static final String[] VIEW_OPTIONS = {
-    "SECURITY_BARRIER", "SECURITY_INVOKER", "CHECK_OPTION"
-  };
-
   /** The forms of ALTER DATABASE that the grammar reads. */
   private static final String[] DATABASE_ACTIONS = {
     "ROTATE ENCRYPTION",
@@ -121,7 +103,7 @@ final class PostgresObjects {
       return RoutineParser.parse(sql);
     }
     if (cursor.take("ALTER", "TABLE")) {
-      return ofTable();
+      return new StorageProperties(sql).areAllActions() ? unusedProperty() : null;
     }
     if (cursor.take("ALTER", "VIEW")) {
       refuseDefaultOfView();
@@ -158,30 +140,6 @@ final class PostgresObjects {
           "the columns of a view cannot have defaults",
           "set the default on the table");
     }
-  }
-
-  private @Nullable Statement ofTable() {
-    cursor.skip("ONLY");
-    String unused = cursor.writtenName();
-
-    if (cursor.take("ALTER")) {
-      cursor.skip("COLUMN");
-      unused = cursor.writtenName();
-      return cursor.takeAny("SET STATISTICS", "SET STORAGE", "SET COMPRESSION", "SET (", "RESET (")
-              == null
-          ? null
-          : unusedProperty();
-    }
-    if (cursor.sees("ENABLE", "ALWAYS") || cursor.sees("ENABLE", "REPLICA")) {
-      throw ParseError.unsupported(
-          cursor.place(),
-          "ENABLE ALWAYS and ENABLE REPLICA are not supported",
-          "write ENABLE TRIGGER; no trigger fires while session_replication_role is replica");
-    }
-    String property = cursor.takeAny(TABLE_PROPERTIES);
-    return property == null || (property.endsWith("(") && cursor.takeAny(VIEW_OPTIONS) != null)
-        ? null
-        : unusedProperty();
   }
 
   private @Nullable Statement ofObject(String verb) {
@@ -228,13 +186,25 @@ final class PostgresObjects {
   private boolean isInGrammar(String verb, String kind) {
     return switch (kind) {
       case "DATABASE" ->
-          verb.equals("CREATE") || verb.equals("DROP") || cursor.takeAny(DATABASE_ACTIONS) != null;
+          verb.equals("CREATE")
+              || verb.equals("DROP")
+              || cursor.takeAny(DATABASE_ACTIONS) != null
+              || changesSetting();
       case "COLLATION" -> !verb.equals("ALTER");
       case "CONSTRAINT" -> verb.equals("COMMENT ON") && !isOfDomain();
       case "TRIGGER" -> verb.equals("COMMENT ON");
       case "SERVER", "FOREIGN TABLE" -> true;
       default -> false;
     };
+  }
+
+  /** Whether {@code database SET setting} or {@code database RESET setting} follows. */
+  private boolean changesSetting() {
+    int start = cursor.mark();
+    String unused = cursor.writtenName();
+    boolean changes = cursor.takeAny("SET", "RESET") != null && !cursor.sees("TABLESPACE");
+    cursor.reset(start);
+    return changes;
   }
 
   /** Whether {@code name ON DOMAIN domain} follows; a table may be called domain too. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** SET, RESET, SHOW and ALTER SYSTEM. */
 public final class SettingCommands {
@@ -72,7 +73,10 @@ public final class SettingCommands {
     if (context.session().inTransaction()) {
       throw new DatabaseException(
           SqlState.ACTIVE_TRANSACTION,
-          "ALTER SYSTEM cannot run inside a transaction; end it first");
+          alter.title() + " cannot run inside a transaction; end it first");
+    }
+    if (alter.database() instanceof String database) {
+      requireSessionDefault(database, alter.name(), context);
     }
     String name = alter.name();
     String value = alter.value();
@@ -138,5 +142,20 @@ public final class SettingCommands {
         .map(each ->
             List.of(each.getKey(), context.session().option(each.getKey()), each.getValue()))
         .toList();
+  }
+
+  private static void requireSessionDefault(
+      String database, @Nullable String setting, CommandContext context) {
+    if (!database.equals(context.databaseName())) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "ALTER DATABASE changes only the current database, which is " + context.databaseName());
+    }
+    if (setting == null || !SettingDefinition.of(setting).hasSystemValue()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "ALTER DATABASE cannot change the default of "
+              + (setting == null ? "all settings" : setting));
+    }
   }
 }

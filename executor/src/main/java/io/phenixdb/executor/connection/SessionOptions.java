@@ -7,7 +7,6 @@ import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
-import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Implements SET, RESET and SHOW for all settings of a session. Confined to the session. */
@@ -70,7 +68,12 @@ final class SessionOptions {
     }
   }
 
+  private void styleDates(String style) {
+    preparer.setStyledDates(DateStyle.DEFAULT.with(style).format() != DateStyle.Format.ISO);
+  }
+
   private void takeUp() {
+    styleDates(get(SettingDefinition.DATE_STYLE));
     preparer.setExactSearch(get(SettingDefinition.EXACT_SEARCH).equals("on"));
     if (!ownDurability) {
       setDurability(defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
@@ -113,8 +116,7 @@ final class SessionOptions {
           clientDialect.isPostgres()
               ? TimeZones.toPostgres(settings.zone())
               : settings.get(setting);
-      case SettingDefinition.INTERVAL_STYLE ->
-          Objects.requireNonNullElse(settings.own(setting), defaultOf(setting));
+
       default ->
           clientDialect.isPostgres() && Timeouts.includes(setting.name())
               ? Timeouts.withUnit(Long.parseLong(settings.get(setting)))
@@ -139,8 +141,10 @@ final class SessionOptions {
   /** See {@link EmbeddedSession#setClientDialect}. */
   void setClientDialect(Dialect dialect) {
     clientDialect = dialect;
+    settings.useDefaultsOf(dialect);
     if (dialect.isPostgres()) {
       transactions.usePostgresRules();
+      reset(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION);
       onChange.run();
     }
   }
@@ -257,13 +261,7 @@ final class SessionOptions {
   }
 
   private String defaultOf(SettingDefinition setting) {
-    if (clientDialect.isPostgres()
-        && setting.name().equals(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION)) {
-      return "read committed";
-    }
-    return clientDialect.isPostgres() && setting.name().equals(SettingDefinition.INTERVAL_STYLE)
-        ? IntervalStyle.POSTGRES.settingValue()
-        : services.defaults().get(setting);
+    return services.defaults().get(setting, clientDialect);
   }
 
   /** A setting that no session has of its own, or null. */
@@ -366,8 +364,7 @@ final class SessionOptions {
       case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
       case SettingDefinition.EXACT_SEARCH -> preparer.setExactSearch(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
-      case SettingDefinition.DATE_STYLE ->
-          preparer.setStyledDates(DateStyle.DEFAULT.with(value).format() != DateStyle.Format.ISO);
+      case SettingDefinition.DATE_STYLE -> styleDates(value);
       case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
       default -> {}
     }

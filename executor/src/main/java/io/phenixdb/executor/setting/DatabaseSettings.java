@@ -18,7 +18,7 @@ public final class DatabaseSettings {
     }
     for (SettingDefinition setting : SettingDefinition.all().values()) {
       if (setting.hasSystemValue()) {
-        settings.add(ofSessions(setting, sessions));
+        settings.add(ofSessions(setting, sessions, engine));
       }
     }
     return settings;
@@ -41,7 +41,8 @@ public final class DatabaseSettings {
         given -> engine.change(setting, given));
   }
 
-  private static SystemSetting ofSessions(SettingDefinition setting, SessionDefaults sessions) {
+  private static SystemSetting ofSessions(
+      SettingDefinition setting, SessionDefaults sessions, EngineSettings engine) {
     String standard = sessions.standard(setting);
     return new SystemSetting(
         setting.name(),
@@ -50,6 +51,11 @@ public final class DatabaseSettings {
         () -> sessions.get(setting),
         Context.SESSION,
         setting.canonical(),
-        value -> sessions.set(setting, value));
+        value ->
+            sessions.set(
+                setting,
+                value.equals(standard) && !engine.kept().containsKey(setting.name())
+                    ? null
+                    : value));
   }
 }

@@ -98,6 +98,7 @@ public record SettingDefinition(
           TRANSACTION_TIMEOUT,
           SYNCHRONOUS_COMMIT,
           TIME_ZONE,
+          DATE_STYLE,
           LOG_MIN_DURATION,
           DEFAULT_TRANSACTION_ISOLATION,
           DEFAULT_TRANSACTION_READ_ONLY,

@@ -5,7 +5,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.Opening;
 import io.phenixdb.server.postgres.session.ClientSession;
 import io.phenixdb.storage.catalog.Dialect;
-import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class StartUp {
    * and types have the names that they look for.
    */
   static void configure(Session session, ClientSession served, Opening.Session opening) {
-    session.setIsolation(IsolationLevel.READ_COMMITTED);
+
     served.configure("catalog_names", "postgresql");
     session.setClientDialect(Dialect.POSTGRESQL);
     opening

@@ -12,17 +12,31 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ALTER SYSTEM {SET name {= | TO} {value | DEFAULT} | RESET {name | ALL}}}. */
+/**
+ * {@code ALTER {SYSTEM | DATABASE database} {SET name {= | TO} {value | DEFAULT} | RESET {name |
+ * ALL}}}.
+ */
 public final class AlterSystem extends Statement {
 
+  private final @Nullable SqlIdentifier database;
   private final @Nullable SqlIdentifier name;
   private final @Nullable SqlNode value;
 
   /** Creates the node. */
-  public AlterSystem(SqlParserPos position, @Nullable SqlIdentifier name, @Nullable SqlNode value) {
+  public AlterSystem(
+      SqlParserPos position,
+      @Nullable SqlIdentifier name,
+      @Nullable SqlNode value,
+      @Nullable SqlIdentifier database) {
     super(position);
+    this.database = database;
     this.name = name;
     this.value = value;
+  }
+
+  /** Returns the database, or null for ALTER SYSTEM. */
+  public @Nullable SqlIdentifier database() {
+    return database;
   }
 
   /** Returns the setting, or null for all. */
@@ -37,22 +51,26 @@ public final class AlterSystem extends Statement {
 
   @Override
   public String title() {
-    return "ALTER SYSTEM";
+    return database == null ? "ALTER SYSTEM" : "ALTER DATABASE";
   }
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, value);
+    return Arrays.asList(name, value, database);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterSystem(position, children.findName(0), children.findNode(1));
+    return new AlterSystem(
+        position, children.findName(0), children.findNode(1), children.findName(2));
   }
 
   @Override
   protected void write(SqlWriter writer) {
     writer.keyword(title());
+    if (database != null) {
+      Texts.write(writer, database);
+    }
     if (name == null) {
       writer.keyword("RESET ALL");
     } else if (value == null) {

@@ -7,6 +7,7 @@ import io.phenixdb.executor.session.transaction.TransactionState;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import java.time.ZoneId;
@@ -28,7 +29,10 @@ final class PostgresRules {
     initial.set(SettingDefinition.CATALOG_NAMES, SettingDefinition.POSTGRESQL_NAMES);
     session.setClientDialect(Dialect.POSTGRESQL);
     initial.set(SettingDefinition.TIME_ZONE, TimeZones.toPostgres(zone));
-    initial.set(SettingDefinition.DATE_STYLE, "ISO, MDY");
+    if (session.option(SettingDefinition.DATE_STYLE).equals(DateStyle.DEFAULT.toString())) {
+      initial.set(SettingDefinition.DATE_STYLE, "ISO, MDY");
+    }
+
     initial.set(SettingDefinition.SEARCH_PATH, "\"$user\", public");
   }
 

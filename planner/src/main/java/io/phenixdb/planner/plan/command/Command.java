@@ -213,8 +213,16 @@ public sealed interface Command extends PlannedStatement {
   /** SET name = value; a null value resets to the default. */
   record SetOption(String name, @Nullable String value) implements Command {}
 
-  /** ALTER SYSTEM; a null value resets the setting, a null name all of them. */
-  record AlterSystem(@Nullable String name, @Nullable String value) implements Command {}
+  /**
+   * ALTER SYSTEM, or ALTER DATABASE with a name. A null value resets the setting, a null name all
+   * of them.
+   */
+  record AlterSystem(@Nullable String name, @Nullable String value, @Nullable String database)
+      implements Command {
+    public String title() {
+      return database == null ? "ALTER SYSTEM" : "ALTER DATABASE";
+    }
+  }
 
   /** SHOW of one setting or, with a null name, of all: columns name, value. */
   record ShowOption(@Nullable String name) implements Command {}

@@ -101,7 +101,7 @@ public final class StatementTag {
       case Command.ExecuteNamed ignored -> "EXECUTE";
       case Command.DeallocateNamed ignored -> DEALLOCATE;
       case Command.SetOption set -> set.value() == null ? RESET : SET;
-      case Command.AlterSystem ignored -> "ALTER SYSTEM";
+      case Command.AlterSystem alter -> alter.title();
       case Command.ShowOption ignored -> "SHOW";
       case Command.SetSchema ignored -> SET;
       case Command.SetRole ignored -> SET;

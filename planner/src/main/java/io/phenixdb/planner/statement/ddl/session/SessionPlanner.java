@@ -202,7 +202,9 @@ public record SessionPlanner(DdlScope scope) {
     SqlIdentifier name = statement.name();
     SqlNode value = statement.value();
     return new Command.AlterSystem(
-        name == null ? null : optionName(name), value == null ? null : Options.text(value, value));
+        name == null ? null : optionName(name),
+        value == null ? null : Options.text(value, value),
+        statement.database() instanceof SqlIdentifier database ? database.getSimple() : null);
   }
 
   /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
