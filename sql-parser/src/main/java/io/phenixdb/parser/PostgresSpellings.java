@@ -110,7 +110,7 @@ final class PostgresSpellings {
       return null;
     }
     String inside = comment.substring(2, comment.length() - 2);
-    return "/*" + inside.replace("/*", "  ").replace("*/", "  ") + "*/";
+    return "/*" + inside.replace('*', ' ').replace('/', ' ') + "*/";
   }
 
   private @Nullable String likeOperator() {

@@ -15,6 +15,7 @@ import io.phenixdb.executor.function.row.RowImageFunction;
 import io.phenixdb.executor.function.standard.AdministrationFunction;
 import io.phenixdb.executor.function.standard.BitsFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
+import io.phenixdb.executor.function.standard.TransitionFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
 import io.phenixdb.executor.function.vector.OpenVectorFunction;
 import io.phenixdb.executor.function.xml.XmlFunction;
@@ -38,6 +39,7 @@ public final class BuiltInLibrary implements FunctionLibrary {
             ContribFunction.values(),
             PaillierFunction.values(),
             PostgresFunction.values(),
+            TransitionFunction.values(),
             RowImageFunction.values(),
             MultirangeFunction.values(),
             LtreeFunction.values(),

@@ -1,8 +1,11 @@
 package io.phenixdb.executor.value;
 
 import java.time.DateTimeException;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -94,6 +97,20 @@ public final class TimeZones {
     }
     Matcher posix = POSIX.matcher(name.strip());
     return posix.matches() && posix.group(1) != null ? west(posix) : ofSession(name);
+  }
+
+  /**
+   * The zone in which a name reads a local time. An abbreviation has its new offset already in the
+   * hour that a change skips.
+   */
+  public static ZoneId at(String name, ZoneId zone, long localMicros) {
+    return HISTORICAL.containsKey(folded(name.strip()))
+            && zone.getRules()
+                    .getTransition(
+                        LocalDate.EPOCH.atStartOfDay().plus(localMicros, ChronoUnit.MICROS))
+                instanceof ZoneOffsetTransition change
+        ? change.getOffsetAfter()
+        : zone;
   }
 
   /** The zone of AT TIME ZONE and of functions, where every offset is one of POSIX; else 22023. */

@@ -75,7 +75,7 @@ final class IntervalParser {
     } else {
       sign = text.endsWith("ago") ? -1 : 1;
       int end = text.length() - (sign < 0 ? "ago".length() : 0);
-      readFields(text.substring(text.startsWith("@") ? 1 : 0, end).strip());
+      readFields(text.substring(0, end).replace('@', ' ').strip());
     }
     return new IntervalText(
         Math.toIntExact(Math.multiplyExact(months, sign)),

@@ -100,7 +100,7 @@ public final class IntervalLiterals {
 
   /** Whether the standard's literals tell the days of an interval from its time. */
   private static boolean fitsStandard(IntervalText interval) {
-    return interval.micros() != Long.MIN_VALUE
+    return Math.abs(interval.micros() / MICROS_PER_SECOND / 3_600) <= Integer.MAX_VALUE
         && interval.months() != Integer.MIN_VALUE
         && Math.abs((long) interval.days()) < Long.MAX_VALUE / MICROS_PER_DAY
         && (interval.days() == 0
@@ -181,7 +181,7 @@ public final class IntervalLiterals {
     long micros = interval.dayTimeMicros();
     long size = Math.absExact(micros);
     long seconds = size / MICROS_PER_SECOND;
-    if (interval.days() == 0 && size != 0 && seconds / 3_600 <= Integer.MAX_VALUE) {
+    if (interval.days() == 0 && size != 0) {
       return hours(position, micros);
     }
     String days = Long.toString(seconds / 86_400);

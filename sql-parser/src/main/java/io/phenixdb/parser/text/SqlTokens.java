@@ -220,7 +220,7 @@ public final class SqlTokens {
       return Kind.PARAMETER;
     }
     int length = 0;
-    while (isInTag(peek(length))) {
+    while (isInTag(peek(length)) || peek(length) > Byte.MAX_VALUE) {
       length++;
     }
     if (peek(length) != '$') {

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  *     defaults; null for all
  * @param childDisabled whether DISABLE TRIGGER ALL has stopped the checks of referencing rows
  * @param parentDisabled whether it has stopped the checks and actions for referenced rows
- * @param sortKeyColumns where the referenced key has a nondeterministic collation, the names of the
- *     hidden columns that are compared with its companion key, one for each of {@code columns};
- *     else null
+ * @param sortKeyColumns where the referenced key has a nondeterministic collation or another
+ *     numeric type, the names of the hidden columns that are compared with it or its companion key,
+ *     one for each of {@code columns}; else null
  */
 public record ForeignKeyDefinition(
     String name,

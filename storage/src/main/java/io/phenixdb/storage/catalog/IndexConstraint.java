@@ -32,7 +32,7 @@ public record IndexConstraint(
   public enum Operator {
     EQUAL("="),
     NOT_EQUAL("<>"),
-    /** Two ranges have a value in common. */
+    /** Two ranges, boxes or circles have a point in common. */
     OVERLAPS("&&");
 
     private final String symbol;

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.FigureKey;
 import io.phenixdb.storage.column.type.RangeKey;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -67,13 +68,33 @@ final class ExclusionCheck {
   }
 
   /** The values of a row that are not compared for equality. */
-  private record Member(long rowId, List<RangeKey> ranges, List<ByteBuffer> others)
+  private record Member(
+      long rowId, List<RangeKey> ranges, List<FigureKey> figures, List<ByteBuffer> others)
       implements OverlapLocks.Extent {
+    /** Orders by the start of the first range, or else of the first figure. */
+    int compareStart(Member other) {
+      if (!ranges.isEmpty()) {
+        return ranges.getFirst().compareLower(other.ranges.getFirst());
+      }
+      return figures.isEmpty()
+          ? 0
+          : Double.compare(figures.getFirst().left(), other.figures.getFirst().left());
+    }
+
+    /** Whether a row that is later in that order starts before this one ends. */
+    boolean reaches(Member later) {
+      return ranges.isEmpty()
+          ? figures.isEmpty() || figures.getFirst().reaches(later.figures.getFirst())
+          : ranges.getFirst().overlaps(later.ranges.getFirst());
+    }
+
     @Override
     public boolean conflictsWith(OverlapLocks.Extent extent) {
       return extent instanceof Member other
           && IntStream.range(0, ranges.size())
               .allMatch(i -> ranges.get(i).overlaps(other.ranges.get(i)))
+          && IntStream.range(0, figures.size())
+              .allMatch(i -> figures.get(i).overlaps(other.figures.get(i)))
           && IntStream.range(0, others.size())
               .noneMatch(i -> others.get(i).equals(other.others.get(i)));
     }
@@ -169,13 +190,11 @@ final class ExclusionCheck {
 
   private void checkGroup(long[] rowIds, Rows rows) {
     List<Member> members = members(rowIds);
-    if (!overlapping.isEmpty()) {
-      members.sort((left, right) -> left.ranges.getFirst().compareLower(right.ranges.getFirst()));
-    }
+    members.sort(Member::compareStart);
     for (int i = 0; i < members.size(); i++) {
       Member first = members.get(i);
       for (Member second : members.subList(i + 1, members.size())) {
-        if (!overlapping.isEmpty() && !first.ranges.getFirst().overlaps(second.ranges.getFirst())) {
+        if (!first.reaches(second)) {
           break;
         }
         if (first.conflictsWith(second) && rows.stays(first.rowId) && rows.stays(second.rowId)) {
@@ -195,8 +214,9 @@ final class ExclusionCheck {
       ColumnVector[] others = fetch(part, different);
       for (int row = 0; row < part.length; row++) {
         if (!ForeignKeys.anyNull(ranges, row) && !ForeignKeys.anyNull(others, row)) {
-          Member member = new Member(part[row], ranges(ranges, row), keys(others, row));
-          if (member.ranges.size() == ranges.length) {
+          Member member =
+              new Member(part[row], ranges(ranges, row), figures(ranges, row), keys(others, row));
+          if (member.ranges.size() + member.figures.size() == ranges.length) {
             members.add(member);
           }
         }
@@ -211,12 +231,21 @@ final class ExclusionCheck {
     for (ColumnVector column : columns) {
       BytesColumn values = (BytesColumn) column;
       RangeKey range =
-          RangeKey.of(values.type(), values.bytes(), values.start(row), values.keyEnd(row));
+          FigureKey.supports(values.type())
+              ? null
+              : RangeKey.of(values.type(), values.bytes(), values.start(row), values.keyEnd(row));
       if (range != null) {
         ranges.add(range);
       }
     }
     return ranges;
+  }
+
+  private static List<FigureKey> figures(ColumnVector[] columns, int row) {
+    return Arrays.stream(columns)
+        .filter(column -> FigureKey.supports(column.type()))
+        .map(column -> FigureKey.of(column.type(), ((BytesColumn) column).get(row)))
+        .toList();
   }
 
   private List<ByteBuffer> keys(ColumnVector[] columns, int row) {

@@ -93,7 +93,7 @@ final class ForeignKeys {
           parent.keys().stream()
               .filter(each -> each.companion() && each.name().equals(declared.name()))
               .findFirst()
-              .orElseThrow();
+              .orElse(declared);
       return key.referencedColumns().stream()
           .map(ordinal -> companion.columns().get(declared.columns().indexOf(ordinal)))
           .toList();

@@ -39,8 +39,7 @@ final class Assignments {
 
     Variable variable =
         switch (type(declared.type(), scope)) {
-          case DeclaredType.Scalar scalar ->
-              new Variable.Scalar(declared.name(), scalar.type(), null);
+          case DeclaredType.Scalar scalar -> new Variable.Scalar(declared.name(), scalar, null);
           case DeclaredType.Row row -> new Variable.Fields(declared.name(), row);
         };
     variable.constrain(statements.constraints(declared.type()));

@@ -216,8 +216,7 @@ public final class RoutineRunner implements Routines {
   private static Variable variable(
       FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
     return switch (statements.type(parameter.type())) {
-      case DeclaredType.Scalar scalar ->
-          new Variable.Scalar(parameter.name(), scalar.type(), value);
+      case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
       case DeclaredType.Row row -> {
         Variable.Fields fields = new Variable.Fields(parameter.name(), row);
         fields.assign(Row.of(row, value), statements.context());

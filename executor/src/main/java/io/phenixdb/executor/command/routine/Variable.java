@@ -33,8 +33,12 @@ sealed interface Variable {
     private Consumer<Value> constraints = UNCONSTRAINED;
 
     Scalar(String name, DataType type, @Nullable Object value) {
+      this(name, new DeclaredType.Scalar(type), value);
+    }
+
+    Scalar(String name, DeclaredType.Scalar type, @Nullable Object value) {
       this.name = name;
-      this.type = new DeclaredType.Scalar(type);
+      this.type = type;
       this.value = value;
     }
 

@@ -101,7 +101,12 @@ final class TimestampFunctions {
           switch (kind) {
             case TIMESTAMP_TZ -> DateTimes.toLocal(value, zone);
             case DATE -> DateTimes.toUtc(DateTimes.midnight(value), zone);
-            case TIMESTAMP -> DateTimes.toUtc(value, zone);
+            case TIMESTAMP ->
+                DateTimes.toUtc(
+                    value,
+                    args.type(0).isCharacter()
+                        ? TimeZones.at(args.string(0, row), zone, value)
+                        : zone);
             default -> throw Errors.invalidArgument("AT TIME ZONE of a value of " + args.type(1));
           });
     };

@@ -21,6 +21,9 @@ import io.phenixdb.executor.value.geometry.Figure;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.FigureKey;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -39,9 +42,18 @@ public enum GeometryFunction implements ComputedFunction {
   /** The subscript of a point, from 0. */
   POINT_COORDINATE(
       takes(POINT, INTEGER).gives(DOUBLE).nullable().named("$POINT_COORDINATE").hidden()),
+  /** An assignment to that subscript. As in PostgreSQL, assigning NULL changes nothing. */
+  WITH_COORDINATE(
+      takes(POINT, INTEGER, DOUBLE)
+          .gives(POINT)
+          .nullable()
+          .seesNulls()
+          .named("ARRAY_SET")
+          .hidden()),
   AREA(each(type -> takes(type).gives(DOUBLE), BOX, CIRCLE, PATH).nullable()),
   CENTER(
       each(type -> takes(type).gives(POINT), BOX, CIRCLE, LSEG, POLYGON).named("CENTER", "POINT")),
+  CIRCLE_CENTER(takes(CIRCLE).gives(POINT).hidden()),
   FIGURE_LENGTH(each(type -> takes(type).gives(DOUBLE), LSEG, PATH).named("LENGTH")),
   NPOINTS(each(type -> takes(type).gives(INTEGER), PATH, POLYGON)),
   RADIUS(takes(CIRCLE).gives(DOUBLE)),
@@ -84,8 +96,9 @@ public enum GeometryFunction implements ComputedFunction {
               (args, row) -> make(Objects.requireNonNull(type.extension()), args, row).encode();
           case POINT_COORDINATE ->
               (args, row) -> coordinate(figure(args, 0, row), args.intAt(1, row));
+          case WITH_COORDINATE -> GeometryFunction::withCoordinate;
           case AREA -> unary(Plane::area);
-          case CENTER -> unary(figure -> Plane.center(figure).encode());
+          case CENTER, CIRCLE_CENTER -> unary(figure -> Plane.center(figure).encode());
           case FIGURE_LENGTH -> unary(Plane::length);
           case NPOINTS -> unary(Figure::points);
           case RADIUS -> unary(Figure::radius);
@@ -93,7 +106,10 @@ public enum GeometryFunction implements ComputedFunction {
           case FIGURE_SUB -> binary((figure, by) -> Plane.moved(figure, by, -1).encode());
           case FIGURE_DISTANCE -> binary(Plane::distance);
           case FIGURE_CONTAINS -> binary(Plane::contains);
-          case FIGURE_OVERLAPS -> binary(Plane::overlaps);
+          case FIGURE_OVERLAPS ->
+              (args, row) ->
+                  FigureKey.of(args.type(0), args.value(0, row))
+                      .overlaps(FigureKey.of(args.type(1), args.value(1, row)));
           case SAME_FIGURE -> binary(Plane::isSame);
         };
     return function.appending();
@@ -134,5 +150,19 @@ public enum GeometryFunction implements ComputedFunction {
       throw Errors.invalidArgument("the radius of a circle cannot be negative");
     }
     return figure;
+  }
+
+  private static @Nullable Object withCoordinate(Arguments args, int row) {
+    if (args.isNull(0, row) || args.isNull(2, row)) {
+      return args.boxed(0, row);
+    }
+    Figure point = figure(args, 0, row);
+    if (args.isNull(1, row) || coordinate(point, args.intAt(1, row)) == null) {
+      throw new DatabaseException(
+          SqlState.ARRAY_ELEMENT_ERROR, "the subscript of a point must be 0 or 1");
+    }
+    double[] numbers = point.numbers().clone();
+    numbers[args.intAt(1, row)] = args.doubleAt(2, row);
+    return Figure.of(ExtendedKind.POINT, numbers).encode();
   }
 }

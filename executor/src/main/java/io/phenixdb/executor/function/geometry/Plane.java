@@ -71,13 +71,6 @@ final class Plane {
     return IntStream.range(0, first.length).allMatch(i -> Figure.isSame(first[i], second[i]));
   }
 
-  /** Whether two boxes or two circles have a point in common. */
-  static boolean overlaps(Figure one, Figure other) {
-    return one.kind() == ExtendedKind.CIRCLE
-        ? distance(one, other) <= Figure.EPSILON
-        : isBelow(one, 1, other, 0, Figure.EPSILON) && isBelow(other, 1, one, 0, Figure.EPSILON);
-  }
-
   /** Whether a box, circle or polygon contains a point, or a box or circle one of its kind. */
   static boolean contains(Figure outer, Figure inner) {
     double slack = inner.kind() == ExtendedKind.POINT ? 0 : Figure.EPSILON;

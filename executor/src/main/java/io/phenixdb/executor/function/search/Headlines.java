@@ -9,8 +9,8 @@ import io.phenixdb.storage.index.text.IndexQueries;
 import io.phenixdb.storage.index.text.Snippet;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextLanguage;
-import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TsQueries;
+import io.phenixdb.storage.index.text.TsQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,10 @@ final class Headlines {
   private static final Pattern OPTION =
       Pattern.compile("\\s*(\\w+)\\s*=\\s*(?:\"([^\"]*)\"|([^,]*?))\\s*(?:,|$)");
 
-  /** MinWords and ShortWord have no effect, since a piece is as long as it may be. */
+  /**
+   * In the standard dialect MinWords and ShortWord have no effect: an excerpt is as long as it may
+   * be.
+   */
   private static final Set<String> NAMES =
       Set.of(
           "startsel",
@@ -36,31 +39,47 @@ final class Headlines {
           "maxfragments",
           "fragmentdelimiter");
 
+  private static final int DEFAULT_MIN_WORDS = 15;
+  private static final int DEFAULT_SHORT_WORD = 3;
+
   private Headlines() {}
 
   /** The options of a call. */
-  private record Options(Snippet snippet, int fragments, String delimiter) {}
+  private record Options(
+      Snippet snippet, int fragments, String delimiter, int minWords, int shortWord) {}
 
-  static RowFunction of(Arguments args) {
+  /** The function; {@code byCovers} chooses {@link Excerpts} instead of {@link Snippet}. */
+  static RowFunction of(Arguments args, boolean byCovers) {
     LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
-    LastValue<String, TextQuery> queries =
-        new LastValue<>(text -> IndexQueries.of(TsQueries.read(text)));
+    LastValue<String, TsQuery> queries = new LastValue<>(TsQueries::read);
     LastValue<String, Options> parsed = new LastValue<>(Headlines::options);
     return (row, out) -> {
       boolean named =
           args.count() == 4 || (args.count() == 3 && TextLanguage.isOne(args.string(0, row)));
       int text = named ? 1 : 0;
       Options options = parsed.of(args.count() > text + 2 ? args.string(text + 2, row) : "");
+      TsQuery query = queries.of(args.string(text + 1, row));
+      TextAnalyzer analyzer = analyzers.of(named ? args.string(0, row) : "");
+      String document = args.string(text, row);
       List<String> pieces =
-          options
-              .snippet()
-              .pieces(
-                  queries.of(args.string(text + 1, row)),
-                  analyzers.of(named ? args.string(0, row) : ""),
-                  args.string(text, row),
-                  options.fragments());
+          byCovers && options.snippet().mostWords() != Integer.MAX_VALUE
+              ? excerpts(
+                  new HeadlineText(document, analyzer, query, options.shortWord()), options, args)
+              : options
+                  .snippet()
+                  .pieces(IndexQueries.of(query), analyzer, document, options.fragments());
       out.appendString(String.join(options.delimiter(), pieces));
     };
+  }
+
+  private static List<String> excerpts(HeadlineText text, Options options, Arguments args) {
+    Snippet snippet = options.snippet();
+    Excerpts excerpts =
+        new Excerpts(text, options.minWords(), snippet.mostWords(), args.context()::checkCancelled);
+    return (options.fragments() == 0
+            ? List.of(excerpts.best())
+            : excerpts.fragments(options.fragments()))
+        .stream().map(span -> text.marked(span, snippet.start(), snippet.stop())).toList();
   }
 
   /** {@code StartSel=<i>, StopSel=</i>, MaxWords=20}. */
@@ -87,7 +106,9 @@ final class Headlines {
             given.getOrDefault("stopsel", usual.stop()),
             all ? Integer.MAX_VALUE : words),
         number(given, "maxfragments", 0, 0),
-        given.getOrDefault("fragmentdelimiter", " ... "));
+        given.getOrDefault("fragmentdelimiter", " ... "),
+        Math.clamp(number(given, "minwords", DEFAULT_MIN_WORDS, 0), 1, words),
+        number(given, "shortword", DEFAULT_SHORT_WORD, 0));
   }
 
   private static int number(Map<String, String> given, String name, int otherwise, int least) {
@@ -103,6 +124,6 @@ final class Headlines {
         SqlState.INVALID_ARGUMENT,
         "ts_headline does not take \""
             + option
-            + "\"; it takes StartSel, StopSel, MaxWords, MaxFragments, FragmentDelimiter and HighlightAll");
+            + "\"; it takes StartSel, StopSel, MinWords, MaxWords, ShortWord, MaxFragments, FragmentDelimiter and HighlightAll");
   }
 }

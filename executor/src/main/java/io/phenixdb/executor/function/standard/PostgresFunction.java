@@ -11,11 +11,16 @@ import static io.phenixdb.storage.column.type.DataType.SMALLINT;
 import static io.phenixdb.storage.column.type.DataType.VARBINARY;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
+import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -24,9 +29,12 @@ import io.phenixdb.storage.index.text.WordList;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of PostgreSQL that belong to no larger subject. */
@@ -47,7 +55,24 @@ public enum PostgresFunction implements ComputedFunction {
   /** The {@code xmin} of a row id: a number in the range of transaction IDs. */
   ROW_VERSION(takes(BIGINT).gives(BIGINT).named("$ROW_VERSION").hidden()),
   /** Arguments: a dictionary such as english_stem, a word. Empty for a stop word. */
-  TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS));
+  TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS)),
+  /** Arguments: the number of a row from 1, OFFSET, LIMIT. */
+  WITHIN_LIMIT(
+      takes(BIGINT, BIGINT, BIGINT)
+          .gives(DataType.BOOLEAN)
+          .seesNulls()
+          .named("$WITHIN_LIMIT")
+          .hidden()),
+  /** The texts of the elements of an array of {@code int2vector} or {@code oidvector}. */
+  VECTOR_TEXTS(takes(ANY).gives(TEXTS).named("$VECTOR_TEXTS").hidden()),
+  /** A cast to {@code "char"}: the first byte, in octal beyond ASCII. */
+  FIRST_BYTE(takes(VARCHAR).gives(VARCHAR).named("$FIRST_BYTE").hidden()),
+  /**
+   * Arguments: a type such as {@code regclass}, a name. The name, which a cast to a number looks
+   * up.
+   */
+  NAME_OF_OBJECT(
+      takes(VARCHAR, VARCHAR).gives(VARCHAR).named(ReferenceSqlType.NAME_FUNCTION).hidden());
 
   private static final String STEMMER_SUFFIX = "_stem";
   private static final long FIRST_XID = 3;
@@ -85,6 +110,10 @@ public enum PostgresFunction implements ComputedFunction {
           case INTEGER_OF_BYTES -> (args, row) -> integer(args.value(0, row), args.intAt(1, row));
           case ROW_VERSION ->
               (args, row) -> FIRST_XID + Math.floorMod(args.longAt(0, row), XID_MODULUS);
+          case WITHIN_LIMIT -> PostgresFunction::isWithinLimit;
+          case VECTOR_TEXTS -> PostgresFunction::vectorTexts;
+          case FIRST_BYTE -> (args, row) -> firstByte(args.string(0, row));
+          case NAME_OF_OBJECT -> (args, row) -> args.string(1, row);
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();
@@ -131,5 +160,42 @@ public enum PostgresFunction implements ComputedFunction {
     int end =
         dictionary.length() - (dictionary.endsWith(STEMMER_SUFFIX) ? STEMMER_SUFFIX.length() : 0);
     return WordList.of(TextLanguage.of(dictionary.substring(0, end)).analyzer(), word).words();
+  }
+
+  private static String firstByte(String text) {
+    int value =
+        text.startsWith("\\") && text.matches(".[0-3][0-7]{2}")
+            ? Integer.parseInt(text.substring(1), 8)
+            : text.isEmpty() ? 0 : Byte.toUnsignedInt(text.getBytes(StandardCharsets.UTF_8)[0]);
+    return value > Byte.MAX_VALUE
+        ? "\\" + Integer.toOctalString(value)
+        : value == 0 ? "" : Character.toString(value);
+  }
+
+  private static boolean isWithinLimit(Arguments args, int row) {
+    long offset = args.isNull(1, row) ? 0 : args.longAt(1, row);
+    long limit = args.isNull(2, row) ? Long.MAX_VALUE : args.longAt(2, row);
+    if (offset < 0 || limit < 0) {
+      throw Errors.invalidArgument("LIMIT and OFFSET must not be negative");
+    }
+    long number = args.longAt(0, row);
+    return number > offset && number - offset <= limit;
+  }
+
+  private static List<@Nullable String> vectorTexts(Arguments args, int row) {
+    ArrayColumn arrays = args.arrays(0);
+    ArrayColumn vectors = (ArrayColumn) arrays.elements();
+    LongColumn numbers = (LongColumn) vectors.elements();
+    int array = args.position(0, row);
+    List<@Nullable String> texts = new ArrayList<>();
+    for (int i = arrays.offsets()[array]; i < arrays.offsets()[array + 1]; i++) {
+      texts.add(
+          vectors.isNull(i)
+              ? null
+              : IntStream.range(vectors.offsets()[i], vectors.offsets()[i + 1])
+                  .mapToObj(at -> Long.toString(numbers.get(at)))
+                  .collect(Collectors.joining(" ")));
+    }
+    return texts;
   }
 }

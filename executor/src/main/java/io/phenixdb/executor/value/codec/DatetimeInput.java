@@ -164,7 +164,13 @@ public record DatetimeInput(
     long local =
         DateTimes.plus(
             DateTimes.midnight(day(fields)), Objects.requireNonNullElse(fields.timeMicros(), 0L));
-    return instant ? DateTimes.toUtc(local, textZone) : local;
+    return instant
+        ? DateTimes.toUtc(
+            local,
+            fields.zoneName() instanceof String name
+                ? TimeZones.at(name, textZone, local)
+                : textZone)
+        : local;
   }
 
   /** The zone that a text names, or the session's. An unknown name is an error for every type. */

@@ -2,13 +2,14 @@ package io.phenixdb.executor.value.geometry;
 
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.FigureKey;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A value of a geometric type. Immutable. */
 public final class Figure {
   /** PostgreSQL's geometric operators treat numbers that differ by no more as equal. */
-  public static final double EPSILON = 1e-6;
+  public static final double EPSILON = FigureKey.EPSILON;
 
   private final ExtendedKind kind;
   private final double[] numbers;
@@ -53,11 +54,7 @@ public final class Figure {
   /** The figure of a stored value. */
   public static Figure decode(byte[] value, ExtendedKind kind) {
     ByteBuffer key = ByteBuffer.wrap(ExtendedValues.key(value));
-    double[] numbers = new double[key.remaining() / Double.BYTES];
-    for (int i = 0; i < numbers.length; i++) {
-      long ordered = key.getLong();
-      numbers[i] = Double.longBitsToDouble(ordered < 0 ? ordered ^ Long.MIN_VALUE : ~ordered);
-    }
+    double[] numbers = FigureKey.numbers(key);
     return new Figure(kind, numbers, key.hasRemaining());
   }
 

@@ -26,6 +26,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -38,6 +39,9 @@ import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Decides what kind of function a call means, and binds it. Confined to one statement. */
 final class CallBinder {
+  private static final Set<String> FIGURES =
+      Set.of("POINT", "LINE", "LSEG", "BOX", "PATH", "POLYGON", "CIRCLE");
+
   /** Operators of Calcite's grammar and the functions that they stand for. */
   private static final Map<String, String> OPERATORS =
       Map.of("&", "BITAND", "<<", "LEFTSHIFT", "CEILING", "CEIL");
@@ -88,7 +92,11 @@ final class CallBinder {
     if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
       return new VariadicCalls(binder).bind(name, call, scope);
     }
-    if (!known || !isBuiltInSchema(call)) {
+    boolean figureOfText =
+        FIGURES.contains(name)
+            && call.operandCount() == 1
+            && call.operand(0) instanceof SqlCharStringLiteral;
+    if (!known || !isBuiltInSchema(call) || figureOfText) {
       return notBuiltIn(call, binder.bind(argumentValues(call), scope));
     }
     SqlCall arranged =
@@ -147,6 +155,8 @@ final class CallBinder {
         switch (name) {
           case "date" -> new SqlBasicTypeNameSpec(SqlTypeName.DATE, position);
           case "name", "oid", "regclass", "regtype" ->
+              new SqlUserDefinedTypeNameSpec(name, position);
+          case String figure when FIGURES.contains(figure.toUpperCase(Locale.ROOT)) ->
               new SqlUserDefinedTypeNameSpec(name, position);
           case "text", "bool", "int2", "int4", "int8", "float4", "float8", "tsvector" ->
               TypeNames.resolve(

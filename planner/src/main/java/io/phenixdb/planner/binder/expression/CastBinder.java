@@ -19,6 +19,7 @@ import io.phenixdb.planner.logical.type.ArrayShapes;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
@@ -128,6 +129,11 @@ final class CastBinder {
     if (name instanceof SearchTypeNameSpec search && !safe) {
       return binder.call(search.isQuery() ? "$AS_TSQUERY" : "$AS_TSVECTOR", place, value);
     }
+    if (coercion.dialect().isPostgres()
+        && name.getTypeName().names.equals(List.of("char"))
+        && isText(value)) {
+      return binder.call("$FIRST_BYTE", place, value);
+    }
     if (name instanceof IntervalTypeNameSpec interval) {
       return interval(value, interval, safe, place);
     }
@@ -138,6 +144,16 @@ final class CastBinder {
     RelDataType type = type(name);
     if (Casts.isInterval(typeOf(value)) && TypeMapping.dataType(type).kind() == TypeKind.TIME) {
       return coercion.cast(coercion.convert(value, DataType.INTERVAL), type, safe, place);
+    }
+    if (type instanceof ZeroBasedSqlType && isText(value)) {
+      RexNode numbers =
+          binder.call(
+              "STRING_TO_ARRAY",
+              place,
+              binder.call("TRANSLATE", place, value, make.text(",{}"), make.text(" ")),
+              make.text(" "));
+      return coercion.cast(
+          binder.call("ARRAY_REMOVE", place, numbers, make.text("")), type, safe, place);
     }
     RexNode bits = safe ? null : bits(value, TypeMapping.dataType(type), place);
     if (bits != null) {
@@ -309,5 +325,9 @@ final class CastBinder {
             .filter(name -> !name.isBlank())
             .map(name -> coercion.convert(make.text(name.strip()), element))
             .toList());
+  }
+
+  private static boolean isText(RexNode value) {
+    return Untyped.valueOf(value) != null || Casts.isText(typeOf(value));
   }
 }

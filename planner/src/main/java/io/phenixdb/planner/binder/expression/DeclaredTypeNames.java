@@ -7,6 +7,8 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -14,6 +16,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -39,8 +42,11 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
                 && ((SqlCall) argument).operand(1) instanceof SqlDataTypeSpec target
             ? domain(DomainValue.domainId(target.getTypeNameSpec(), context()), type)
             : ofColumn(column.origin());
-    if (declared == null && type.kind() == TypeKind.CHAR) {
-      declared = PostgresType.BPCHAR.sqlName();
+    if (declared == null) {
+      declared =
+          type.kind() == TypeKind.CHAR
+              ? PostgresType.BPCHAR.sqlName()
+              : ofCatalog(column.value().getType());
     }
     return declared == null
         ? binder.call("PG_TYPEOF", place, column.value())
@@ -69,5 +75,18 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
     return context().catalog().type(id) instanceof TypeDefinition domain
         ? Identifiers.text(domain.name().name()) + (domain.dimensionsAbove(type) > 0 ? "[]" : "")
         : null;
+  }
+
+  /** The name of a type that only the planner tells from numbers; else null. */
+  private static @Nullable String ofCatalog(RelDataType type) {
+    return switch (type) {
+      case ZeroBasedSqlType vector -> vector.kind().sqlName();
+      case ReferenceSqlType reference -> reference.reference().sqlName();
+      default ->
+          type.getComponentType() instanceof RelDataType element
+                  && ofCatalog(element) instanceof String name
+              ? name + "[]"
+              : null;
+    };
   }
 }

@@ -12,6 +12,7 @@ import io.phenixdb.storage.column.type.RowType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlNode;
@@ -89,7 +90,7 @@ final class DomainChecks {
                       .context()
                       .inside(domain.name(), domain.id())
                       .bound(domain.id(), check.sql()),
-                  () -> binder.condition(StoredSql.expression(check.sql()), scope, "CHECK")));
+                  () -> condition(check, scope)));
       operands.add(make.text(check.name()));
     }
     return make.call(ValueFunction.DOMAIN_VALUE, make.type(value.getType(), true), operands);
@@ -117,5 +118,15 @@ final class DomainChecks {
             ValueFunction.CHECKED_PARTS,
             make.type(value.getType(), true),
             List.of(value, checkedPart));
+  }
+
+  /** A function is called rather than inlined if it would become a subquery. */
+  private RexNode condition(CheckDefinition check, Scope scope) {
+    Supplier<RexNode> binding =
+        () -> binder.condition(StoredSql.expression(check.sql()), scope, "CHECK");
+    RexNode inlined = binding.get();
+    return RexUtil.SubQueryFinder.find(inlined) == null
+        ? inlined
+        : binder.userFunctions().withoutInlining(binding);
   }
 }

@@ -179,6 +179,13 @@ final class SpecialCalls {
           scope);
     }
     List<RexNode> arguments = new ArrayList<>(arguments(call));
+    if (name.equals("LENGTH")
+        && arguments.size() == 1
+        && (Expressions.isFlexible(arguments.getFirst())
+            || Expressions.typeOf(arguments.getFirst()).isCharacter())) {
+      // JDBC does not count trailing blanks.
+      arguments.set(0, binder.functions().call(new Call("RTRIM", arguments, call)));
+    }
     if (name.equals("INSERT") && arguments.size() > 1) {
       arguments.add(1, arguments.removeLast());
     }

@@ -78,6 +78,21 @@ public final class UserFunctions {
     inlining = wanted;
   }
 
+  public boolean isInlining() {
+    return inlining;
+  }
+
+  /** Binds something in which the executor interprets all functions. */
+  public <T> T withoutInlining(Supplier<T> binding) {
+    boolean before = inlining;
+    inlining = false;
+    try {
+      return binding.get();
+    } finally {
+      inlining = before;
+    }
+  }
+
   /** The user-defined function that a call means, or null. */
   public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
     List<FunctionDefinition> candidates =

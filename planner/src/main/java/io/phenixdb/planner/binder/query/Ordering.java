@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -122,10 +123,15 @@ final class Ordering {
     } else {
       limit = count(fetch instanceof AccurateFetch accurate ? noted(accurate) : fetch, scope);
     }
-    if (!query.keys().isEmpty() || skipped != null || limit != null) {
+    if (readsColumn(skipped) || readsColumn(limit)) {
       rel =
-          LogicalSort.create(
-              rel, collation(query.keys()), known(skipped, offset), known(limit, fetch));
+          numberedBetween(
+              rel, query.keys(), skipped, limit, Objects.requireNonNullElse(fetch, offset));
+      skipped = null;
+      limit = null;
+    }
+    if (!query.keys().isEmpty() || skipped != null || limit != null) {
+      rel = LogicalSort.create(rel, collation(query.keys()), known(skipped), known(limit));
     }
     rel = query.afterSort().apply(rel);
     int width = Math.max(1, query.outputs().size());
@@ -160,16 +166,12 @@ final class Ordering {
   }
 
   /** A sort takes literals and parameters; any other count becomes a subquery, computed once. */
-  private @Nullable RexNode known(@Nullable RexNode count, @Nullable SqlNode place) {
+  private @Nullable RexNode known(@Nullable RexNode count) {
     if (count == null
         || count instanceof RexDynamicParam
         || (count instanceof RexLiteral literal
             && literal.getValueAs(BigDecimal.class).signum() >= 0)) {
       return count;
-    }
-    if (!algebra.columnsOf(List.of(count)).isEmpty()) {
-      throw StatementErrors.unsupported(
-          place, "LIMIT and OFFSET cannot depend on a column", "filter by ROW_NUMBER() OVER (...)");
     }
     return RexSubQuery.scalar(algebra.project(algebra.oneRow(), List.of(count), null));
   }
@@ -187,15 +189,7 @@ final class Ordering {
           fetch, SqlState.INVALID_ARGUMENT, "the row count of WITH TIES cannot be NULL");
     }
     Relation rows = algebra.relation(query.rel());
-    List<OrderKey> order =
-        query.keys().stream()
-            .map(key ->
-                new OrderKey(
-                    rows.column(key.getFieldIndex()),
-                    key.getDirection().isDescending(),
-                    key.nullDirection == RelFieldCollation.NullDirection.FIRST))
-            .toList();
-    RexNode rank = WindowBinder.ranking(binder.make(), WindowFunction.RANK, List.of(), order);
+    RexNode rank = ranking(WindowFunction.RANK, rows, query.keys());
     RexInputRef column = algebra.newColumn(rank.getType());
     RexNode last = skipped == null ? count : binder.call("+", fetch, count, skipped);
     return algebra
@@ -223,5 +217,42 @@ final class Ordering {
         Math.max(
             accuracyPercent, fetch.accuracy() == AccurateFetch.Accuracy.EXACT ? EXACT : percent);
     return fetch.count();
+  }
+
+  private RexNode ranking(WindowFunction function, Relation rows, List<RelFieldCollation> keys) {
+    List<OrderKey> order =
+        keys.stream()
+            .map(key ->
+                new OrderKey(
+                    rows.column(key.getFieldIndex()),
+                    key.getDirection().isDescending(),
+                    key.nullDirection == RelFieldCollation.NullDirection.FIRST))
+            .toList();
+    return WindowBinder.ranking(binder.make(), function, List.of(), order);
+  }
+
+  private boolean readsColumn(@Nullable RexNode count) {
+    return count != null && !algebra.columnsOf(List.of(count)).isEmpty();
+  }
+
+  /** Applies counts that depend on an outer row, as conditions on the number of each row. */
+  private RelNode numberedBetween(
+      RelNode input,
+      List<RelFieldCollation> keys,
+      @Nullable RexNode offset,
+      @Nullable RexNode limit,
+      SqlNode place) {
+    Relation rows = algebra.relation(input);
+    RexNode number = ranking(WindowFunction.ROW_NUMBER, rows, keys);
+    RexInputRef column = algebra.newColumn(number.getType());
+    RexNode none = binder.make().nullOf(DataType.BIGINT);
+    RexNode wanted =
+        binder.call(
+            "$WITHIN_LIMIT",
+            place,
+            column,
+            Objects.requireNonNullElse(offset, none),
+            Objects.requireNonNullElse(limit, none));
+    return algebra.filter(algebra.extend(rows, Map.of(number, column)), wanted).rel();
   }
 }

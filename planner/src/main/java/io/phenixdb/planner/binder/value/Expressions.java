@@ -10,6 +10,7 @@ import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -133,7 +134,9 @@ public final class Expressions {
   /** The elements of all dimensions of an array, in one dimension. */
   public RexNode flattened(RexNode array) {
     DataType element = typeOf(array).component();
-    if (element == null || element.component() == null) {
+    if (element == null
+        || element.component() == null
+        || array.getType().getComponentType() instanceof ZeroBasedSqlType) {
       return array;
     }
     while (element.component() != null) {

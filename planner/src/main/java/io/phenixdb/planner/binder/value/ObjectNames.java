@@ -2,7 +2,9 @@ package io.phenixdb.planner.binder.value;
 
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -10,6 +12,7 @@ import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,19 @@ public final class ObjectNames {
           CatalogFunction.OBJECT_OID,
           make.type(target, true),
           List.of(make.text(to.typeName()), value, make.truth(safe)));
+    }
+    if (value instanceof RexCall name
+        && BuiltinOperator.functionOf(name) instanceof ScalarFunction function
+        && function.declaration().names().contains(ReferenceSqlType.NAME_FUNCTION)
+        && Casts.isInteger(TypeMapping.dataType(target))) {
+      return coercion.convert(
+          make.call(
+              CatalogFunction.OBJECT_OID,
+              DataType.BIGINT,
+              name.getOperands().get(0),
+              name.getOperands().get(1),
+              make.truth(safe)),
+          target);
     }
     if (!isShownAsText(value.getType()) || !Casts.isText(TypeMapping.dataType(target))) {
       return null;

@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.type.Casts;
@@ -18,6 +19,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,16 @@ final class OperatorForms {
     for (String name : List.of("HAMMING_DISTANCE", "JACCARD_DISTANCE", "<~>", "<%>")) {
       forms.put(name, Form.of(2, OperatorForms::ofBits));
     }
+    forms.put(
+        "ARRAY_CAT",
+        Form.of(
+            2,
+            (functions, call) ->
+                call.type(0).component() != null
+                        && call.type(1).component() != null
+                        && call.type(0).dimensions() != call.type(1).dimensions()
+                    ? functions.call(call.renamed("||"))
+                    : null));
     forms.put("ITEM", OperatorForms::subscript);
     forms.put("<=>", OperatorForms::cosineOrEqual);
     forms.put(
@@ -55,6 +67,15 @@ final class OperatorForms {
     forms.put(
         "ARRAYS_OVERLAP",
         (functions, call) -> hasQuery(call) ? functions.call(call.renamed("TSQUERY_AND")) : null);
+    forms.put(
+        "TS_HEADLINE",
+        (functions, call) ->
+            functions.coercion().dialect().isPostgres()
+                    && functions.declared(call) instanceof RexCall bound
+                ? functions
+                    .make()
+                    .call(SearchFunction.POSTGRES_HEADLINE, bound.getType(), bound.getOperands())
+                : null);
     forms.put("LENGTH", OperatorForms::length);
     forms.put("JSON_PATH_MATCHED", Form.of(2, OperatorForms::matches));
   }

@@ -48,6 +48,9 @@ final class OperatorFunctions {
     forms.put("TEXTEQ", forms.remove("TEXT_EQ"));
     forms.put("TEXTNE", forms.remove("TEXT_NE"));
     forms.put("TEXTCAT", operator("||", DataType.VARCHAR));
+    forms.put("INT4INC", increment(DataType.INTEGER));
+    forms.put("INT8INC", increment(DataType.BIGINT));
+    forms.put("NUMERIC_INC", increment(DataType.NUMERIC));
   }
 
   private static Form operator(String symbol, DataType type) {
@@ -80,5 +83,13 @@ final class OperatorFunctions {
       throw call.undefined();
     }
     return functions.coercion().convert(call.get(index), type);
+  }
+
+  private static Form increment(DataType type) {
+    return Form.of(
+        1,
+        (functions, call) ->
+            functions.call(
+                call.to("+", operand(functions, call, 0, type), functions.make().integer(1))));
   }
 }

@@ -122,7 +122,14 @@ public enum SearchFunction implements ScalarFunction {
   /**
    * Arguments: a language, which may be missing; a text; a query; options, which may be missing.
    */
-  TS_HEADLINE(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR));
+  TS_HEADLINE(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
+  /** The same in PostgreSQL's dialect. */
+  POSTGRES_HEADLINE(
+      takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR)
+          .requiring(2)
+          .gives(VARCHAR)
+          .named("$POSTGRES_HEADLINE")
+          .hidden());
 
   /** Arguments of {@link #MATCH_SCORE} before the texts. */
   public static final int BEFORE_TEXTS = 5;

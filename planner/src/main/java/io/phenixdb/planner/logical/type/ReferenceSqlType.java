@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReferenceSqlType extends MarkedSqlType<PostgresType> {
 
+  /** Marks a text as the name of an object. Variables of these types hold such texts. */
+  public static final String NAME_FUNCTION = "$NAME_OF_OBJECT";
+
   ReferenceSqlType(PostgresType reference, boolean nullable) {
     super(SqlTypeName.BIGINT, reference, nullable);
   }

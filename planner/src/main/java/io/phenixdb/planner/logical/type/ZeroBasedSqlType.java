@@ -18,6 +18,10 @@ public final class ZeroBasedSqlType extends ArraySqlType {
     computeDigest();
   }
 
+  public PostgresType kind() {
+    return kind;
+  }
+
   ZeroBasedSqlType withNullability(boolean nullable) {
     return new ZeroBasedSqlType(getComponentType(), kind, nullable);
   }

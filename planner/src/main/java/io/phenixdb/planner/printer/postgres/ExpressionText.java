@@ -56,7 +56,8 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           Map.entry("rightshift", ">>"));
 
   /** Functions that are words of the grammar there: in upper case, and never in quotes. */
-  private static final Set<String> WORDS = Set.of("coalesce", "nullif", "greatest", "least");
+  private static final Set<String> WORDS =
+      Set.of("coalesce", "nullif", "greatest", "least", "grouping");
 
   String of(SqlNode node) {
     return switch (node) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.routine;
 
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The type of a variable, a parameter or a result of a routine. Immutable. */
 public sealed interface DeclaredType {
@@ -24,8 +26,17 @@ public sealed interface DeclaredType {
     };
   }
 
-  /** The type of one value. */
-  record Scalar(DataType type) implements DeclaredType {}
+  /**
+   * The type of one value.
+   *
+   * @param reference the declared type if it is {@code regclass} or one of its kin, whose values
+   *     are held as names
+   */
+  record Scalar(DataType type, @Nullable PostgresType reference) implements DeclaredType {
+    public Scalar(DataType type) {
+      this(type, null);
+    }
+  }
 
   /** The type of a row. A record has no fields until a row is assigned to it. */
   record Row(List<Field> fields) implements DeclaredType {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.DomainValue;
@@ -19,6 +20,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -66,7 +68,12 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
       DataType type = resolved(text);
       return type.row() instanceof RowType row
           ? DeclaredType.Row.of(row)
-          : new DeclaredType.Scalar(type);
+          : new DeclaredType.Scalar(
+              type,
+              PostgresType.named(text.toLowerCase(Locale.ROOT)) instanceof PostgresType named
+                      && named.isReference()
+                  ? named
+                  : null);
     } catch (RuntimeException noType) {
       DeclaredType.Row row = names.isEmpty() ? null : row(names);
       if (row == null) {

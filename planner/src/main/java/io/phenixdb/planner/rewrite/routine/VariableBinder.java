@@ -9,6 +9,8 @@ import io.phenixdb.parser.routine.CallProcedure;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -97,6 +99,11 @@ public final class VariableBinder {
       List<String> names, DeclaredType type, int field, SqlParserPos position) {
     EmbeddedPlan.Binding binding = new EmbeddedPlan.Binding(List.copyOf(names), type, field);
     bindings.add(binding);
-    return Trees.cast(new SqlDynamicParam(bindings.size() - 1, position), binding.valueType());
+    SqlNode value =
+        Trees.cast(new SqlDynamicParam(bindings.size() - 1, position), binding.valueType());
+    return type instanceof DeclaredType.Scalar scalar
+            && scalar.reference() instanceof PostgresType reference
+        ? Trees.call(ReferenceSqlType.NAME_FUNCTION, Trees.text(reference.typeName()), value)
+        : value;
   }
 }

@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -189,7 +191,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     SqlNode condition = clause.indexCondition();
     Set<Integer> partial = new HashSet<>(wanted);
     if (condition != null) {
-      partial.add(kept(condition, ColumnDefinition.INDEX_CONDITION));
+      implied(condition).forEach(part -> partial.add(kept(part, ColumnDefinition.INDEX_CONDITION)));
     } else if (target.partition() instanceof ViewDefinition partition) {
       partial.add(
           kept(
@@ -198,7 +200,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     }
     for (int i = 0; i < keys.size(); i++) {
       Set<Integer> columns = Set.copyOf(keys.get(i).columns());
-      if (columns.equals(wanted) || columns.equals(partial)) {
+      if (columns.containsAll(wanted) && partial.containsAll(columns)) {
         return i;
       }
     }
@@ -221,5 +223,14 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
       }
     }
     return -1;
+  }
+
+  /** A condition and its conjuncts. */
+  private static Stream<SqlNode> implied(SqlNode condition) {
+    return Stream.concat(
+        Stream.of(condition),
+        condition instanceof SqlCall and && and.getKind() == SqlKind.AND
+            ? and.getOperandList().stream().flatMap(ConflictPlanner::implied)
+            : Stream.empty());
   }
 }

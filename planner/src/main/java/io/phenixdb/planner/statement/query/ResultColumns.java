@@ -9,6 +9,7 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -27,10 +28,13 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** The columns of a result with the tables that they come from. Stateless. */
 final class ResultColumns {
+  private static final String NEXTVAL = "nextval(";
+
   /**
    * What an array of large integers is taken for when it was computed from pg_type and no table of
    * users.
@@ -43,7 +47,7 @@ final class ResultColumns {
   /** A query whose values have the form in which they leave it: objects by their names. */
   static BoundQuery shown(BoundQuery query, ExpressionBinder binder) {
     if (query.rel().getRowType().getFieldList().stream()
-        .noneMatch(field -> ObjectNames.isShownAsText(field.getType()))) {
+        .noneMatch(field -> shownType(field.getType()) != null)) {
       return query;
     }
     Relation rows = binder.algebra().relation(query.rel());
@@ -52,7 +56,9 @@ final class ResultColumns {
             .map(column ->
                 ObjectNames.isShownAsText(column.getType())
                     ? binder.coercion().convert(column, DataType.VARCHAR)
-                    : column)
+                    : shownType(column.getType()) != null
+                        ? binder.call("$VECTOR_TEXTS", SqlNodeList.EMPTY, column)
+                        : column)
             .toList();
     return new BoundQuery(binder.algebra().project(rows, values, query.names()), query.columns());
   }
@@ -70,8 +76,8 @@ final class ResultColumns {
       DataType type =
           plan != null
               ? plan.columns().get(i).type()
-              : ObjectNames.isShownAsText(declared)
-                  ? DataType.VARCHAR
+              : shownType(declared) instanceof DataType shown
+                  ? shown
                   : TypeMapping.expressionType(declared);
       BoundQuery.Output output = query.columns().get(i);
       if (output.origin() == null
@@ -110,7 +116,7 @@ final class ResultColumns {
         origin.schema(),
         origin.table(),
         origin.column(),
-        column != null && column.identity() != IdentityKind.NONE);
+        column != null && isNumbered(column));
   }
 
   private static boolean isVoid(RelNode rel, int field) {
@@ -140,5 +146,19 @@ final class ResultColumns {
     return plan.inputs().isEmpty()
         ? Stream.of(plan)
         : plan.inputs().stream().flatMap(ResultColumns::leaves);
+  }
+
+  /** The type in which values leave a query, or null if they leave it as they are. */
+  private static @Nullable DataType shownType(RelDataType type) {
+    if (type.getComponentType() instanceof ZeroBasedSqlType) {
+      return DataType.array(DataType.VARCHAR);
+    }
+    return ObjectNames.isShownAsText(type) ? DataType.VARCHAR : null;
+  }
+
+  private static boolean isNumbered(ColumnDefinition column) {
+    return column.identity() != IdentityKind.NONE
+        || (column.defaultSql() instanceof String sql
+            && sql.regionMatches(true, 0, NEXTVAL, 0, NEXTVAL.length()));
   }
 }

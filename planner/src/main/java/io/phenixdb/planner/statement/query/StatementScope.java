@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.query;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.binder.expression.TypeResolver;
+import io.phenixdb.planner.binder.expression.UserFunctions;
 import io.phenixdb.planner.binder.query.QueryBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -478,7 +479,10 @@ public final class StatementScope implements QueryPlanning {
     RelLowering lowering = lowering(subqueries);
     for (RexNode value : values) {
       boolean correlated = RexUtil.SubQueryFinder.find(value) != null;
-      if (correlated && !mayCorrelate) {
+      UserFunctions functions = binder.expressions().userFunctions();
+      if (correlated && !mayCorrelate && functions.isInlining()) {
+        return functions.withoutInlining(() -> scalars(items, from, false));
+      } else if (correlated && !mayCorrelate) {
         throw new DatabaseException(
             SqlState.FEATURE_NOT_SUPPORTED, "this subquery is not supported here");
       }

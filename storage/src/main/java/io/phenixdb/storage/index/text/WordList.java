@@ -194,6 +194,12 @@ public final class WordList {
     return words.values().stream().mapToInt(places -> Math.max(1, places.size())).sum();
   }
 
+  /** Adds a word at a position. */
+  public WordList with(String word, int position) {
+    add(word, position, LEAST_CLASS);
+    return this;
+  }
+
   /** Removes words. */
   public WordList without(Collection<String> removed) {
     removed.forEach(words::remove);

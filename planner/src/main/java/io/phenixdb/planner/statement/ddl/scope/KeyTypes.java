@@ -3,6 +3,8 @@ package io.phenixdb.planner.statement.ddl.scope;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 
 /** Decides which types go together: as keys that refer to each other, and as a default. */
@@ -22,6 +24,13 @@ public final class KeyTypes {
         || (expression.isNumeric() && column.isNumeric())
         || (isDate(expression) && isDate(column))
         || (expression.kind() == TypeKind.ARRAY && column.kind() == TypeKind.VECTOR);
+  }
+
+  /** Whether numbers may refer to a key of another type, to which they are then cast. */
+  public static boolean isWidened(DataType own, DataType key) {
+    return !areComparable(own, key)
+        && (Casts.isInteger(own) || own.kind() == TypeKind.DECIMAL)
+        && (key.is(ExtendedKind.NUMERIC) || key.layout() == Layout.DOUBLE);
   }
 
   private static boolean isDate(DataType type) {

@@ -2,17 +2,22 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -57,13 +62,22 @@ public final class CompanionKeys {
         : new IndexedColumns(scope, draft).kept(value, ColumnDefinition.INDEX_EXPRESSION);
   }
 
-  /** A foreign key with the hidden columns that it needs to be compared with a companion key. */
+  /**
+   * A foreign key with the hidden columns that it needs to be compared with a companion key, or
+   * with numbers of another type.
+   */
   public static ForeignKeyDefinition withSortKeys(
       DdlScope scope, TableDraft draft, ForeignKeyDefinition key, TableDefinition parent) {
     List<ColumnDefinition> targets =
         key.referencedColumns().stream().map(parent.columns()::get).toList();
-    if (targets.stream()
-        .allMatch(each -> each.collation() == null || each.collation().deterministic())) {
+    boolean collated =
+        targets.stream()
+            .anyMatch(each -> each.collation() != null && !each.collation().deterministic());
+    IntPredicate widened =
+        i ->
+            KeyTypes.isWidened(
+                draft.columns.get(key.columns().get(i)).type(), targets.get(i).type());
+    if (!collated && IntStream.range(0, targets.size()).noneMatch(widened)) {
       return key.withSortKeys(null);
     }
     boolean nullsNotDistinct =
@@ -71,8 +85,13 @@ public final class CompanionKeys {
     List<String> names = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       SqlNode own = Trees.name(draft.columns.get(key.columns().get(i)).name());
+      DataType type = targets.get(i).type();
+      SqlNode typed =
+          widened.test(i)
+              ? Trees.cast(own, type.is(ExtendedKind.NUMERIC) ? DataType.NUMERIC : type)
+              : own;
       SqlNode value =
-          Trees.when(Trees.isNotNull(own), compared(own, targets.get(i), nullsNotDistinct), null);
+          Trees.when(Trees.isNotNull(own), compared(typed, targets.get(i), nullsNotDistinct), null);
       int ordinal = new IndexedColumns(scope, draft).kept(value, ColumnDefinition.REFERENCE_KEY);
       names.add(draft.columns.get(ordinal).name());
     }

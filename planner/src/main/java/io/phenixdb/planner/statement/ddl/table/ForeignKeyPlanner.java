@@ -127,7 +127,15 @@ record ForeignKeyPlanner(DdlScope scope) {
     for (int i = 0; i < columns.size(); i++) {
       DataType own = draft.columns.get(columns.get(i)).type();
       DataType other = referenced.columns().get(targets.get(i)).type();
-      if (!KeyTypes.areComparable(own, other)) {
+      if (KeyTypes.isWidened(own, other)
+          && action(requireNonNull(constraint.reference()).onUpdate())
+              == ForeignKeyDefinition.ReferentialAction.CASCADE) {
+        throw StatementErrors.unsupported(
+            constraint,
+            "ON UPDATE CASCADE from %s to %s is not supported".formatted(other, own),
+            "give both columns one type");
+      }
+      if (!KeyTypes.areComparable(own, other) && !KeyTypes.isWidened(own, other)) {
         throw StatementErrors.at(
             constraint,
             SqlState.DATATYPE_MISMATCH,

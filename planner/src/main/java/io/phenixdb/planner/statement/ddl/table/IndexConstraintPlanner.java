@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.IndexConstraint.Operator;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.FigureKey;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,12 +75,13 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
     return switch (symbol) {
       case "=" -> Operator.EQUAL;
       case "<>", "!=" -> Operator.NOT_EQUAL;
-      case String overlaps when overlaps.equals("&&") && range -> Operator.OVERLAPS;
+      case String overlaps when overlaps.equals("&&") && (range || FigureKey.supports(type)) ->
+          Operator.OVERLAPS;
       default ->
           throw StatementErrors.unsupported(
               place,
               "an exclusion constraint does not support " + symbol + " for type " + type,
-              "use =, <>, or && of ranges");
+              "use =, <>, or && of ranges, boxes or circles");
     };
   }
 
