@@ -62,6 +62,9 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   private void bind(int index, @Nullable Object value) throws SQLException {
     checkOpen();
+    if (owner.mode().isPostgres() && value instanceof String text && text.indexOf(0) >= 0) {
+      throw SqlErrors.of("22021", "a text cannot contain the character 0x00 in PostgreSQL");
+    }
     values.set(index, value);
   }
 
@@ -287,12 +290,15 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   @Override
   public void setBinaryStream(int index, @Nullable InputStream stream, int length)
       throws SQLException {
-    bind(index, ParameterValues.bytes(stream, length));
+    setBinaryStream(index, stream, (long) length);
   }
 
   @Override
   public void setBinaryStream(int index, @Nullable InputStream stream, long length)
       throws SQLException {
+    if (stream != null && length < 0 && owner.mode().isPostgres()) {
+      throw SqlErrors.of("22023", "a stream length of " + length + " is negative");
+    }
     bind(index, ParameterValues.bytes(stream, length));
   }
 

@@ -65,9 +65,14 @@ final class CallableAdapter implements InvocationHandler {
       throw SqlErrors.unsupported("a batch of calls with OUT parameters");
     }
     try {
-      return method.getDeclaringClass() == CallableStatement.class
-          ? invokeOwn(method, arguments)
-          : method.invoke(statement, arguments);
+      if (method.getDeclaringClass() == CallableStatement.class) {
+        return invokeOwn(method, arguments);
+      }
+      Object result = method.invoke(statement, arguments);
+      if (name.startsWith("execute") && !statement.owner.getAutoCommit()) {
+        fetchCursors();
+      }
+      return result;
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
@@ -112,8 +117,7 @@ final class CallableAdapter implements InvocationHandler {
       return null;
     }
     int column = call.column(index);
-    ResultSet row =
-        PhenixResultSet.of(statement.owner, call.outRow().columns(), call.outRow().cursor());
+    ResultSet row = outRow();
     if (method.getName().equals("getObject")
         && isCursor(index, row, column)
         && (arguments.length == 1 || ResultSet.class.equals(arguments[1]))) {
@@ -150,5 +154,19 @@ final class CallableAdapter implements InvocationHandler {
       case Types.TIMESTAMP -> row.getTimestamp(column);
       default -> row.getObject(column);
     };
+  }
+
+  /** Reads the cursors among the OUT parameters, so that their rows outlast the transaction. */
+  private void fetchCursors() throws SQLException {
+    for (Map.Entry<Integer, Integer> parameter : types.entrySet()) {
+      if (parameter.getValue() == Types.REF_CURSOR) {
+        String name = outRow().getString(call.column(parameter.getKey()));
+        cursors.put(parameter.getKey(), RefCursors.fetch(statement.owner, name));
+      }
+    }
+  }
+
+  private ResultSet outRow() throws SQLException {
+    return PhenixResultSet.of(statement.owner, call.outRow().columns(), call.outRow().cursor());
   }
 }

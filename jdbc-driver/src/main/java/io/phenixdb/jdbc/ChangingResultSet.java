@@ -1,6 +1,5 @@
 package io.phenixdb.jdbc;
 
-import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.value.MutableValues;
 import java.io.InputStream;
 import java.io.Reader;
@@ -37,9 +36,8 @@ abstract class ChangingResultSet implements ResultSet {
 
   abstract void checkOpen() throws SQLException;
 
-  private static SQLException readOnly() {
-    return SqlErrors.unsupported("a change through a read-only result set");
-  }
+  /** The error of a change. */
+  abstract SQLException readOnly() throws SQLException;
 
   /** Keeps a column's new value until the row is written. */
   void change(int index, NewValue value) throws SQLException {

@@ -52,9 +52,15 @@ final class ClientInfo {
     }
   }
 
-  Properties copy() {
+  Properties copy() throws SQLException {
     Properties copy = new Properties();
     copy.putAll(values);
+    if (connection.mode().isPostgres() && connection.getAutoCommit()) {
+      // SET may have changed it. Without auto-commit, asking would begin a transaction.
+      copy.setProperty(
+          PhenixDatabaseMetaData.APPLICATION_NAME,
+          String.valueOf(connection.query("SHOW application_name").getFirst()[0]));
+    }
     return copy;
   }
 }

@@ -62,14 +62,16 @@ public final class PhenixConnection extends AvaticaConnection {
   private static final String OPTIONAL_LOCK = " for share /* unless read only */";
 
   private final ClientInfo clientInfo = new ClientInfo(this);
+  private final Savepoints savepoints = new Savepoints(this);
   private final OpenStatements statements;
   private final @Nullable TimeZone timeZone;
   private final ReportedProduct product;
   private final ConnectionMode mode;
-  final MemoryArray.Results results = (columns, rows) -> PhenixResultSet.of(this, columns, rows);
+  final MemoryArray.Results results =
+      (columns, rows) -> ScrollableResultSet.over(this, columns, rows);
   private @Nullable ConnectionConfig config;
   private Map<String, Class<?>> typeMap = Map.of();
-  private int savepointCount;
+  private int initialIsolation = TRANSACTION_REPEATABLE_READ;
   private int networkTimeoutMillis;
   private volatile boolean aborted;
   private @Nullable SQLWarning warnings;
@@ -112,6 +114,10 @@ public final class PhenixConnection extends AvaticaConnection {
   /** How metadata names the types of columns. */
   ReportedTypes reportedTypes() {
     return mode.types();
+  }
+
+  int initialIsolation() {
+    return initialIsolation;
   }
 
   ConnectionMode mode() {
@@ -210,7 +216,7 @@ public final class PhenixConnection extends AvaticaConnection {
     return sync(new ConnectionPropertiesImpl()).getSchema();
   }
 
-  private void requireTransaction(String what) throws SQLException {
+  void requireTransaction(String what) throws SQLException {
     if (getAutoCommit()) {
       throw SqlErrors.of("25000", what + " needs auto-commit to be off");
     }
@@ -255,42 +261,22 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public Savepoint setSavepoint() throws SQLException {
-    return savepoint(null);
+    return savepoints.set(null);
   }
 
   @Override
   public Savepoint setSavepoint(String name) throws SQLException {
-    if (name == null || name.isBlank()) {
-      throw SqlErrors.of("42602", "a savepoint needs a name");
-    }
-    return savepoint(name);
-  }
-
-  private PhenixSavepoint savepoint(@Nullable String name) throws SQLException {
-    checkOpen();
-    requireTransaction("a savepoint");
-    PhenixSavepoint savepoint = new PhenixSavepoint(++savepointCount, name);
-    run("SAVEPOINT " + savepoint.quoted());
-    return savepoint;
-  }
-
-  private static PhenixSavepoint own(Savepoint savepoint) throws SQLException {
-    if (savepoint instanceof PhenixSavepoint own) {
-      return own;
-    }
-    throw SqlErrors.of("3B001", "the savepoint is another driver's");
+    return savepoints.set(name == null ? "" : name);
   }
 
   @Override
   public void rollback(Savepoint savepoint) throws SQLException {
-    requireTransaction("rollback to a savepoint");
-    run("ROLLBACK TO SAVEPOINT " + own(savepoint).quoted());
+    savepoints.rollBackTo(savepoint);
   }
 
   @Override
   public void releaseSavepoint(Savepoint savepoint) throws SQLException {
-    requireTransaction("release of a savepoint");
-    run("RELEASE SAVEPOINT " + own(savepoint).quoted());
+    savepoints.release(savepoint);
   }
 
   @Override
@@ -517,9 +503,12 @@ public final class PhenixConnection extends AvaticaConnection {
   }
 
   @Override
-  public Array createArrayOf(String typeName, Object @Nullable [] elements) throws SQLException {
+  public @Nullable Array createArrayOf(String typeName, Object @Nullable [] elements)
+      throws SQLException {
     checkOpen();
-    if (elements == null) {
+    if (elements == null && mode.isPostgres()) {
+      return null;
+    } else if (elements == null) {
       throw SqlErrors.of("22004", "the elements are null; use setNull for an array that is NULL");
     }
     ColumnType type =
@@ -581,6 +570,9 @@ public final class PhenixConnection extends AvaticaConnection {
     Failures.translatingAction(() -> openConnection());
     if (mode.isolation() != null) {
       setTransactionIsolation(mode.isolation());
+      initialIsolation = mode.isolation();
+    } else if (mode.isPostgres()) {
+      initialIsolation = getTransactionIsolation();
     }
     if (schema != null && !schema.isEmpty()) {
       setSchema(schema);

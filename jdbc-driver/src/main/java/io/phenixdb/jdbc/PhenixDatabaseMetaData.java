@@ -13,7 +13,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -90,8 +89,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
 
   @Override
   public int getDefaultTransactionIsolation() {
-    return Objects.requireNonNullElse(
-        connection.mode().isolation(), Connection.TRANSACTION_REPEATABLE_READ);
+    return connection.initialIsolation();
   }
 
   @Override
@@ -237,7 +235,15 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String inCatalog, @Nullable String schema, @Nullable String function)
       throws SQLException {
     return show(
-        schemas().matching(schema, stored -> routines().functions(inCatalog, stored, function)));
+        schemas()
+            .matching(
+                pattern(schema),
+                stored -> routines().functions(inCatalog, stored, pattern(function))));
+  }
+
+  /** For PostgreSQL's driver an empty pattern matches everything. */
+  private @Nullable String pattern(@Nullable String given) {
+    return "".equals(given) && connection.mode().isPostgres() ? null : given;
   }
 
   @Override
@@ -245,7 +251,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String inCatalog, @Nullable String schema, @Nullable String object)
       throws SQLException {
     return show(
-        schemas().matching(schema, stored -> routines().procedures(inCatalog, stored, object)));
+        schemas()
+            .matching(
+                pattern(schema),
+                stored -> routines().procedures(inCatalog, stored, pattern(object))));
   }
 
   @Override

@@ -334,7 +334,8 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
-    if (direction != ResultSet.FETCH_FORWARD && direction != ResultSet.FETCH_UNKNOWN) {
+    if (direction != ResultSet.FETCH_FORWARD
+        && (direction != ResultSet.FETCH_UNKNOWN || connection.mode().isPostgres())) {
       throw SqlErrors.unsupported("a fetch direction other than forward");
     }
   }
@@ -397,5 +398,21 @@ class PhenixResultSet extends ReadingResultSet {
       }
       return drained;
     }
+  }
+
+  @Override
+  SQLException readOnly() throws SQLException {
+    if (!connection.mode().isPostgres()) {
+      return SqlErrors.unsupported("a change through a read-only result set");
+    }
+    boolean wanted =
+        getStatement() instanceof Statement statement
+            && statement.getResultSetConcurrency() == CONCUR_UPDATABLE;
+    String table = wanted && !columns.columns.isEmpty() ? getMetaData().getTableName(1) : "";
+    return SqlErrors.of(
+        SqlErrors.INVALID_STATE,
+        table.isEmpty()
+            ? "the result set is read only"
+            : "No eligible primary or unique key found for table " + table + ".");
   }
 }

@@ -3,9 +3,12 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.value.BufferedRows;
+import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.RowCursor;
+import io.phenixdb.jdbc.value.ScrollableRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * of them. Read only unless it is an {@link UpdatableResultSet}. Confined to a thread.
  */
 class ScrollableResultSet extends PhenixResultSet {
-  final BufferedRows rows;
+  private final ScrollableRows rows;
 
   /** From 1; 0 before the first row, size + 1 behind the last. */
   int current;
@@ -25,9 +28,19 @@ class ScrollableResultSet extends PhenixResultSet {
       @Nullable ResultOwner owner,
       Meta.Signature signature,
       Execution.Rows result,
-      BufferedRows rows) {
+      ScrollableRows rows) {
     super(connection, owner, signature, result);
     this.rows = rows;
+  }
+
+  /** A result set without a statement. */
+  static ResultSet over(PhenixConnection connection, ResultColumns columns, ScrollableRows rows) {
+    return new ScrollableResultSet(
+        connection,
+        null,
+        columns.signature("", List.of()),
+        new Execution.Rows(columns, rows),
+        rows);
   }
 
   /** What is left of a cursor, in memory. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class UpdatableResultSet extends ScrollableResultSet {
   private final PhenixConnection connection;
   private final UpdatableTable table;
+  private final BufferedRows rows;
 
   /** New values of the current row or of the one to insert, by their positions from 0. */
   private final Map<Integer, NewValue> changes = new TreeMap<>();
@@ -36,6 +37,7 @@ final class UpdatableResultSet extends ScrollableResultSet {
     super(connection, owner, signature, result, rows);
     this.connection = connection;
     this.table = table;
+    this.rows = rows;
   }
 
   @Override
@@ -134,6 +136,7 @@ final class UpdatableResultSet extends ScrollableResultSet {
         PhenixResultSet inserted = (PhenixResultSet) statement.getResultSet();
         while (inserted.next()) {
           rows.add(table.stored(), inserted.cursor());
+          rows.moveTo(rows.size() - 1); // The getters read it.
         }
       }
     }

@@ -54,7 +54,9 @@ public final class TypeCatalog {
     if (types.isEmpty()) {
       for (@Nullable Object[] row :
           queries.rows(
-              "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, oid FROM pg_catalog.pg_type")) {
+              "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, t.oid,"
+                  + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END"
+                  + " FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace")) {
         types.put(number(row[5]), row);
       }
     }
@@ -83,7 +85,11 @@ public final class TypeCatalog {
     PgType base = type(oid, modifier, true);
     if (reported == ReportedTypes.POSTGRESQL) {
       PgType own = type(oid, modifier, false);
-      return new Described(own.jdbcType(), own.name(), base.precision(), base.scale());
+      @Nullable Object[] row = all().get(oid);
+      Object hiddenSchema = row == null ? null : row[6];
+      String name =
+          hiddenSchema == null ? own.name() : "\"%s\".\"%s\"".formatted(hiddenSchema, own.name());
+      return new Described(own.jdbcType(), name, base.precision(), base.scale());
     }
     ColumnType standard = base.standard();
     boolean ownName =

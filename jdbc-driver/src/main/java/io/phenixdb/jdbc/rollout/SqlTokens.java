@@ -102,7 +102,9 @@ public record SqlTokens(List<String> tokens, String redacted) {
   private static int endOfWord(String sql, int from, String symbols) {
     int at = from;
     while (at < sql.length()
-        && (Character.isLetterOrDigit(sql.charAt(at)) || symbols.indexOf(sql.charAt(at)) >= 0)) {
+        && (Character.isLetterOrDigit(sql.charAt(at))
+            || sql.charAt(at) > Byte.MAX_VALUE
+            || symbols.indexOf(sql.charAt(at)) >= 0)) {
       at++;
     }
     return at;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * All rows of a cursor in memory, to stand on any of them. Values keep the form in which the cursor
  * had them, so that they are read as they would have been there. Confined to a thread.
  */
-public final class BufferedRows extends RowCursor {
+public final class BufferedRows extends ScrollableRows {
   private final List<@Nullable Object[]> rows = new ArrayList<>();
   private int served;
 
@@ -109,21 +109,9 @@ public final class BufferedRows extends RowCursor {
     moveTo(-1);
   }
 
-  /** How many rows there are. */
+  @Override
   public int size() {
     return rows.size();
-  }
-
-  /**
-   * Stands on a row.
-   *
-   * @param row from 0, or -1 to stand on none
-   */
-  public void moveTo(int row) throws SQLException {
-    restart(row);
-    if (next() != row >= 0) {
-      throw new IllegalStateException("row " + row + " of " + rows.size());
-    }
   }
 
   @Override

@@ -9,11 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code Array.getResultSet}: an index and a value. Confined to a thread. */
-final class ElementCursor extends RowCursor {
+final class ElementCursor extends ScrollableRows {
   private final @Nullable Object[] values;
   private final @Nullable String @Nullable [] texts;
   private int first;
-  private int unread;
+  private int size;
 
   ElementCursor(ColumnType type, @Nullable Object[] values, @Nullable String @Nullable [] texts) {
     super(List.of(ColumnType.of(ValueKind.INTEGER), valueType(type, values)));
@@ -32,7 +32,12 @@ final class ElementCursor extends RowCursor {
   /** Chooses the elements; {@code from} counts from 0. */
   void select(int from, int count) {
     first = from;
-    unread = count;
+    size = count;
+  }
+
+  @Override
+  public int size() {
+    return size;
   }
 
   ResultColumns columns() {
@@ -93,13 +98,11 @@ final class ElementCursor extends RowCursor {
 
   @Override
   protected int nextBlock() {
-    int count = unread;
-    unread = 0;
-    return count;
+    return 0;
   }
 
   @Override
   public void close() {
-    unread = 0;
+    size = 0;
   }
 }

@@ -19,7 +19,7 @@ public final class MemoryArray implements Array {
 
   /** Opens a result set of a connection. */
   public interface Results {
-    ResultSet open(ResultColumns columns, RowCursor rows);
+    ResultSet open(ResultColumns columns, ScrollableRows rows);
   }
 
   /** An array that keeps {@code values}. */

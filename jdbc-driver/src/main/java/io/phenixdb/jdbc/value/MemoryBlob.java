@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A binary value held by the client. */
 public final class MemoryBlob implements Blob {
+  private static final ContentStore<byte[]> NOWHERE = ignored -> {};
+
   private final ContentStore<byte[]> store;
   private byte @Nullable [] content;
 
   /** A blob that keeps the array. */
   public MemoryBlob(byte[] content) {
-    this(content, ignored -> {});
+    this(content, NOWHERE);
   }
 
   /** A blob whose changes also go to a store. */
@@ -123,10 +125,15 @@ public final class MemoryBlob implements Blob {
     };
   }
 
+  /** A large object also grows, with zeros, as in PostgreSQL. */
   @Override
   public void truncate(long length) throws SQLException {
     byte[] present = content();
-    change(Arrays.copyOf(present, (int) Math.max(0, Math.min(length, present.length))));
+    change(
+        Arrays.copyOf(
+            present,
+            Math.toIntExact(
+                Math.max(0, store == NOWHERE ? Math.min(length, present.length) : length))));
   }
 
   @Override

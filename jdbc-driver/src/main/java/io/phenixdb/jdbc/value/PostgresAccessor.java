@@ -71,7 +71,7 @@ final class PostgresAccessor extends TextAccessor {
     try {
       return isMoney() ? new BigDecimal(readText().replaceAll("[$,]", "")) : super.readDecimal();
     } catch (SQLException e) {
-      throw SqlErrors.of("22003", String.valueOf(e.getMessage()), e);
+      throw SqlErrors.of("22003", "Bad value for type BigDecimal : " + readText(), e);
     }
   }
 
@@ -80,7 +80,7 @@ final class PostgresAccessor extends TextAccessor {
     try {
       return super.readBoolean();
     } catch (SQLException e) {
-      throw SqlErrors.of("42846", String.valueOf(e.getMessage()), e);
+      throw SqlErrors.of("42846", "Cannot cast to boolean: \"" + readText() + "\"", e);
     }
   }
 

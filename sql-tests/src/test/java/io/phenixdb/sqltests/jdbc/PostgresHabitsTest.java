@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
@@ -15,12 +16,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Blob;
+import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLXML;
+import java.sql.Savepoint;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -323,6 +327,120 @@ class PostgresHabitsTest extends BothUrls {
             query(holder, "SELECT mode FROM pg_locks WHERE relation = 'gate'::regclass"));
         holder.commit();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void alterDatabaseSetsTheDefaultsOfLaterSessions(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      String alter = "ALTER DATABASE \"" + connection.getCatalog() + "\" ";
+      run(connection, alter + "SET default_transaction_isolation = 'repeatable read'");
+      try (Connection later = compatible(url)) {
+        assertEquals(
+            Connection.TRANSACTION_REPEATABLE_READ,
+            later.getMetaData().getDefaultTransactionIsolation());
+      }
+      run(connection, alter + "RESET default_transaction_isolation");
+      try (Connection later = compatible(url)) {
+        assertEquals(Connection.TRANSACTION_READ_COMMITTED, later.getTransactionIsolation());
+      }
+      assertState("0A000", () -> run(connection, alter + "SET search_path = other"));
+      assertState("0A000", () -> run(connection, "ALTER DATABASE elsewhere SET work_mem = '1MB'"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void aReleasedSavepointAbortsNoTransaction(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      connection.setAutoCommit(false);
+      Savepoint savepoint = connection.setSavepoint();
+      connection.releaseSavepoint(savepoint);
+      assertState("3B001", () -> connection.rollback(savepoint));
+      assertEquals(List.of("1"), query(connection, "SELECT 1"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void theResultSetOfAnArrayScrolls(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      ResultSet elements =
+          first(connection, "SELECT ARRAY[7, 8, 9]").getArray(1).getResultSet(2, 2);
+      assertTrue(elements.last());
+      assertTrue(elements.previous());
+      assertEquals(8, elements.getInt(2));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void theRowsOfAReturnedCursorOutlastTheCommit(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      run(
+          connection,
+          "CREATE FUNCTION opened(OUT c refcursor) LANGUAGE plpgsql AS 'BEGIN OPEN c FOR SELECT 5; END'");
+      connection.setAutoCommit(false);
+      CallableStatement call = connection.prepareCall("{? = call opened()}");
+      call.registerOutParameter(1, Types.REF_CURSOR);
+      call.execute();
+      connection.commit();
+      ResultSet rows = (ResultSet) call.getObject(1);
+      assertTrue(rows.next());
+      assertEquals(5, rows.getInt(1));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void headlinesGrowFromTheShortestMatch(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      String call =
+          "SELECT ts_headline('A fox ran off. Later the hound found the fox in a hollow tree near town.', to_tsquery('fox & hound'), '%s')";
+      assertEquals(
+          List.of("<b>hound</b> found the <b>fox</b> in a hollow"),
+          query(
+              connection, call.replace("%s", "MinWords=5, MaxWords=7").replace("A fox", "A cat")));
+      assertEquals(
+          List.of("<b>fox</b> ... <b>hound</b> found"),
+          query(connection, call.replace("%s", "MinWords=1, MaxWords=3, MaxFragments=2")));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void rareValuesHavePostgresTexts(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      assertEquals(
+          List.of("A Infinity 2562047788:00:00 regclass 3"),
+          query(
+              connection,
+              "SELECT concat_ws(' ', '\\101'::\"char\", EXTRACT(EPOCH FROM DATE 'infinity'), INTERVAL '2562047788 hours', pg_typeof('pg_class'::regclass), {fn LENGTH('abc ')})"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void parametersThatPostgresRefusesAreRefused(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      PreparedStatement select = connection.prepareStatement("SELECT ?");
+      assertState("22021", () -> select.setString(1, "a\0"));
+      assertState("22023", () -> select.setBinaryStream(1, InputStream.nullInputStream(), -1));
+    }
+  }
+
+  @Test
+  void theRowsOfATableInAColumnSurviveARestart(@TempDir Path folder) throws SQLException {
+    try (Connection connection = compatible("jdbc:phenix:" + folder)) {
+      run(
+          connection,
+          "CREATE TABLE audit (id int); CREATE TABLE item (id int); ALTER TABLE audit ADD was item; INSERT INTO audit VALUES (1, ROW(2))");
+      run(connection, "CHECKPOINT");
+      run(connection, "ALTER TABLE item ADD name text");
+    }
+    try (Connection reopened = compatible("jdbc:phenix:" + folder)) {
+      assertEquals(List.of("(2,)"), query(reopened, "SELECT was FROM audit"));
     }
   }
 }

@@ -25,7 +25,7 @@ final class SessionProperties {
       session.setReadOnly(change.isReadOnly());
     }
     if (change.getTransactionIsolation() != null) {
-      session.setIsolation(isolation(change.getTransactionIsolation()));
+      session.setIsolation(isolation(change.getTransactionIsolation(), postgres != null));
     }
     if (change.getSchema() != null) {
       session.setSchema(
@@ -43,7 +43,7 @@ final class SessionProperties {
         new ConnectionPropertiesImpl(
             session.autoCommit(),
             session.readOnly(),
-            level(session.isolation()),
+            level(session.isolation(), postgres != null),
             connection.catalog(),
             postgres != null
                     && session.schema().equals(Catalog.DEFAULT_SCHEMA)
@@ -54,10 +54,12 @@ final class SessionProperties {
     return now;
   }
 
-  private static IsolationLevel isolation(int level) {
+  /** READ UNCOMMITTED acts as READ COMMITTED, but PostgreSQL keeps its name. */
+  private static IsolationLevel isolation(int level, boolean postgres) {
     return switch (level) {
-      case Connection.TRANSACTION_READ_UNCOMMITTED, Connection.TRANSACTION_READ_COMMITTED ->
-          IsolationLevel.READ_COMMITTED;
+      case Connection.TRANSACTION_READ_UNCOMMITTED ->
+          postgres ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED;
+      case Connection.TRANSACTION_READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
       case Connection.TRANSACTION_REPEATABLE_READ -> IsolationLevel.SNAPSHOT;
       case Connection.TRANSACTION_SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
       default ->
@@ -66,9 +68,13 @@ final class SessionProperties {
     };
   }
 
-  private static int level(IsolationLevel isolation) {
+  private static int level(IsolationLevel isolation, boolean postgres) {
     return switch (isolation) {
-      case READ_UNCOMMITTED, READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
+      case READ_UNCOMMITTED ->
+          postgres
+              ? Connection.TRANSACTION_READ_UNCOMMITTED
+              : Connection.TRANSACTION_READ_COMMITTED;
+      case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
       case SNAPSHOT -> Connection.TRANSACTION_REPEATABLE_READ;
       case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;
     };
