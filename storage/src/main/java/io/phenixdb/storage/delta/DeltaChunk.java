@@ -236,7 +236,7 @@ public final class DeltaChunk {
     int[] starts = new int[current.ids().length + 1];
     for (int i = 0; i < current.ids().length; i++) {
       GrowingColumn column = current.columns()[i];
-      ColumnCodec.write(column.view(column.type(), count), out);
+      ColumnCodec.writePacked(column.view(column.type(), count), out);
       starts[i + 1] = out.size();
     }
     return starts;

@@ -95,7 +95,8 @@ public final class StoredColumns {
 
   /** The mean size of the values of a column that is there. */
   int meanBytes(int columnId) {
-    return (int) (columns[find(columnId)].byteSize() / rows);
+    MemorySegment column = columns[find(columnId)];
+    return ColumnCodec.isPacked(column) ? Long.BYTES : (int) (column.byteSize() / rows);
   }
 
   /** Whether a column is there. */

@@ -260,7 +260,8 @@ public final class CommitSequencer {
     transaction.locks().handDown(new Successors(transaction.writeSet(), staged.effects()));
     List<LogRecord> records = staged.records();
     if (records == null) {
-      return log.enqueueLarge(EffectsCodec.encodeOneByOne(staged.effects(), prepare), durability);
+      return log.enqueueLarge(
+          EffectsCodec.encodeOneByOne(staged.effects(), prepare, log.isShared()), durability);
     }
     return log.enqueue(
         prepare == null ? records : Stream.concat(Stream.of(prepare), records.stream()).toList(),

@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.effects.EffectsCodec;
@@ -127,12 +128,11 @@ final class JointCommit {
     for (int i = 0; i < staged.size(); i++) {
       Staged part = staged.get(i);
       LogRecord prepare = names().toRecord(part.effects());
-      sequencer(participants.get(i))
-          .log()
-          .reserve(
-              part.records() instanceof List<LogRecord> records
-                  ? Stream.concat(Stream.of(prepare), records.stream()).iterator()
-                  : EffectsCodec.encodeOneByOne(part.effects(), prepare));
+      CommitLog log = sequencer(participants.get(i)).log();
+      log.reserve(
+          part.records() instanceof List<LogRecord> records
+              ? Stream.concat(Stream.of(prepare), records.stream()).iterator()
+              : EffectsCodec.encodeOneByOne(part.effects(), prepare, log.isShared()));
     }
   }
 

@@ -16,8 +16,11 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.codec.BlockCodec;
+import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.VectorElement;
@@ -261,5 +264,17 @@ class DecoderFuzzTest {
     blocks(MANY_INPUTS);
     effects(MANY_INPUTS);
     manifests(MANY_INPUTS / 10);
+  }
+
+  @Test
+  void damagedPackedColumnsGiveAnErrorOrOtherValues() {
+    long[] values = new Random(9).longs(100, 0, 50).toArray();
+    ByteWriter out = new ByteWriter(16);
+    ColumnCodec.writePacked(new LongColumn(DataType.BIGINT, values, null, values.length), out);
+    new Mutations(10, out.toByteArray())
+        .feed(
+            INPUTS,
+            bytes ->
+                ColumnCodec.read(DataType.BIGINT, values.length, new ByteReader(bytes, "test")));
   }
 }

@@ -9,6 +9,8 @@ import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,49 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnCodec {
   private static final Layout[] LAYOUTS = Layout.values();
 
+  /** Stands in the place of the layout for LONG values that are bit-packed. */
+  private static final int PACKED = 5;
+
+  /** Short transactions wait for the sync, however few bytes they write. */
+  private static final int MIN_PACKED_ROWS = 64;
+
   private ColumnCodec() {}
+
+  /**
+   * Writes all rows of a column, and many integers in as few bits as their range needs. Release
+   * 7e9813f1 cannot read that, so it is not for other nodes.
+   */
+  public static void writePacked(ColumnVector column, ByteWriter out) {
+    int size = column.size();
+    if (!(column instanceof LongColumn longs) || size < MIN_PACKED_ROWS) {
+      write(column, out);
+      return;
+    }
+    long[] values = longs.values();
+    // The width of the signed distances from the first value takes one pass without branches.
+    long differing = 0;
+    for (int i = 0; i < size; i++) {
+      long difference = values[i] - values[0];
+      differing |= difference ^ (difference >> 63);
+    }
+    int bits = Long.SIZE + 1 - Long.numberOfLeadingZeros(differing);
+    if (bits >= Long.SIZE) {
+      write(column, out);
+      return;
+    }
+    long base = values[0] - (1L << (bits - 1));
+    out.putByte(PACKED);
+    writeNulls(column.nulls(), size, out);
+    out.putByte(bits);
+    out.putLong(base);
+    long[] words = BitPacking.pack(values, size, base, bits);
+    out.putLongs(words, 0, words.length);
+  }
+
+  /** Whether the bytes of a column are of the form that only {@link #writePacked} writes. */
+  public static boolean isPacked(MemorySegment column) {
+    return column.get(ValueLayout.JAVA_BYTE, 0) == PACKED;
+  }
 
   /** Writes all rows of a column. */
   public static void write(ColumnVector column, ByteWriter out) {
@@ -56,7 +100,11 @@ public final class ColumnCodec {
    * @param type the type that the column has by now; another layout or dimension is XX001
    */
   public static ColumnVector read(DataType type, int size, ByteReader in) {
-    if (in.getByte() != type.layout().ordinal()) {
+    int layout = in.getByte();
+    if (layout == PACKED && type.layout() == Layout.LONG) {
+      return readPacked(type, size, in);
+    }
+    if (layout != type.layout().ordinal()) {
       throw in.corrupt("a column of another layout than " + type);
     }
     long[] nulls = readNulls(size, in);
@@ -83,14 +131,34 @@ public final class ColumnCodec {
     };
   }
 
+  private static LongColumn readPacked(DataType type, int size, ByteReader in) {
+    long[] nulls = readNulls(size, in);
+    int bits = readWidth(in);
+    long base = in.getLong();
+    long[] words = in.getLongs(BitPacking.words(size, bits));
+    return new LongColumn(type, BitPacking.unpack(words, size, base, bits), nulls, size);
+  }
+
+  private static int readWidth(ByteReader in) {
+    int bits = in.getByte();
+    if (bits < 1 || bits >= Long.SIZE) {
+      throw in.corrupt("numbers of " + bits + " bits");
+    }
+    return bits;
+  }
+
   /** Passes over a column of {@code size} rows. */
   public static void skip(int size, ByteReader in) {
     int layout = in.getByte();
-    if (layout >= LAYOUTS.length) {
+    if (layout >= LAYOUTS.length && layout != PACKED) {
       throw in.corrupt("a column of layout " + layout);
     }
     if (in.getByte() != 0) {
       in.skip(8L * NullBits.words(size));
+    }
+    if (layout == PACKED) {
+      in.skip(8 + 8L * BitPacking.words(size, readWidth(in)));
+      return;
     }
     switch (LAYOUTS[layout]) {
       case LONG, DOUBLE -> in.skip(8L * size);

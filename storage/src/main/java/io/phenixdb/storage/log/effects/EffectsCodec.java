@@ -56,7 +56,8 @@ public final class EffectsCodec {
    * The records of a commit.
    *
    * @param out a buffer to put them together in; what it holds is lost
-   * @param before the catalog before the commit, against which changes may be abbreviated; or null
+   * @param before the catalog before the commit, against which changes may be abbreviated; null for
+   *     a log that other nodes read
    */
   public static List<LogRecord> encode(
       CommitEffects effects, ByteWriter out, @Nullable CatalogVersion before) {
@@ -65,16 +66,17 @@ public final class EffectsCodec {
     return records;
   }
 
-  /** The records of a commit, each made when it is asked for: together they may not fit. */
-  public static Iterator<LogRecord> encodeOneByOne(CommitEffects effects) {
-    return encodeOneByOne(effects, null);
-  }
-
-  /** The same after another record, unless that is null. */
+  /**
+   * The records of a commit, each made when it is asked for: together they may not fit.
+   *
+   * @param before a record that precedes them, or null
+   * @param shared whether other nodes read the log
+   */
   public static Iterator<LogRecord> encodeOneByOne(
-      CommitEffects effects, @Nullable LogRecord before) {
+      CommitEffects effects, @Nullable LogRecord before, boolean shared) {
     Encoder encoder = new Encoder(effects, new ByteWriter(PART_BYTES + PART_BYTES / 2), null);
     encoder.before = before;
+    encoder.local = !shared;
     return encoder;
   }
 
@@ -87,6 +89,10 @@ public final class EffectsCodec {
     private int endedKind;
     private int inserted;
     private boolean complete;
+
+    /** Whether the log is read by no other node, which may be of an earlier release. */
+    private boolean local;
+
     private @Nullable LogRecord before;
 
     /** What the gathered items are of: a schema, or none. */
@@ -96,6 +102,7 @@ public final class EffectsCodec {
       this.effects = effects;
       this.out = out;
       this.tables = effects.tables().iterator();
+      this.local = before != null;
       out.clear();
       for (CatalogChange change : effects.catalogChanges()) {
         out.putByte(CATALOG);
@@ -164,7 +171,7 @@ public final class EffectsCodec {
         writeRuns(ended.next(), out);
         endedKind = MORE_ENDED;
       } else {
-        writeRows(of.tableId(), of.inserted().get(inserted++), out);
+        writeRows(of.tableId(), of.inserted().get(inserted++), local, out);
       }
     }
 
@@ -294,7 +301,7 @@ public final class EffectsCodec {
     return ids.length == count ? ids : java.util.Arrays.copyOf(ids, (int) count);
   }
 
-  private static void writeRows(long tableId, InsertedRows rows, ByteWriter out) {
+  private static void writeRows(long tableId, InsertedRows rows, boolean local, ByteWriter out) {
     out.putByte(INSERTED);
     out.putVarLong(tableId);
     writeRuns(rows.rowIds(), out);
@@ -303,8 +310,12 @@ public final class EffectsCodec {
     Batch batch = file == null ? rows.rows() : null;
     for (int i = 0; i < rows.columnIds().length; i++) {
       out.putVarLong(rows.columnIds()[i]);
-      if (file != null) {
+      if (file != null && (local || !ColumnCodec.isPacked(file.encoded(i)))) {
         out.putBytes(file.encoded(i));
+      } else if (file != null) {
+        ColumnCodec.write(file.column(file.ids()[i], file.types()[i]), out);
+      } else if (batch != null && local) {
+        ColumnCodec.writePacked(batch.column(i), out);
       } else if (batch != null) {
         ColumnCodec.write(batch.column(i), out);
       }

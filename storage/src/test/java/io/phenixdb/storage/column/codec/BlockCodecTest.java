@@ -204,8 +204,12 @@ class BlockCodecTest {
             }
             ByteWriter out = new ByteWriter(16);
             ColumnCodec.write(column, out);
-            assertSame(
-                column, ColumnCodec.read(type, rows, new ByteReader(out.toByteArray(), "test")));
+            ColumnCodec.writePacked(column, out);
+            ColumnCodec.writePacked(column, out);
+            ByteReader in = new ByteReader(out.toByteArray(), "test");
+            assertSame(column, ColumnCodec.read(type, rows, in));
+            ColumnCodec.skip(rows, in);
+            assertSame(column, ColumnCodec.read(type, rows, in));
           }
         }
       }
@@ -317,5 +321,25 @@ class BlockCodecTest {
     assertEquals("dictionary", codec(words.build(), false));
     assertEquals("plain", codec(text, false));
     assertEquals("plain + zstd", codec(text, true));
+  }
+
+  @Test
+  void packedNumbersOfEveryWidthComeBackAroundAnyValue() {
+    Random seeded = new Random(8);
+    for (int shift = 0; shift < Long.SIZE; shift++) {
+      for (long center : new long[] {0, Long.MIN_VALUE, Long.MAX_VALUE}) {
+        long[] values = new long[70];
+        for (int i = 0; i < values.length; i++) {
+          values[i] = center + (seeded.nextLong() >> shift);
+        }
+        LongColumn column = new LongColumn(DataType.BIGINT, values, null, values.length);
+        ByteWriter out = new ByteWriter(16);
+        ColumnCodec.writePacked(column, out);
+        assertSame(
+            column,
+            ColumnCodec.read(
+                DataType.BIGINT, values.length, new ByteReader(out.toByteArray(), "test")));
+      }
+    }
   }
 }

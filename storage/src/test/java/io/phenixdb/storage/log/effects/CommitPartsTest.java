@@ -61,7 +61,7 @@ class CommitPartsTest {
         continue;
       }
       switch (type.layout()) {
-        case LONG -> column.appendLong(random.nextLong());
+        case LONG -> column.appendLong(random.nextInt());
         case DOUBLE -> column.appendDouble(random.nextGaussian());
         case BYTES -> column.appendString("é".repeat(random.nextInt(300)));
         case VECTOR -> column.appendVector(new float[] {row, random.nextFloat(), 0}, 0);
@@ -160,12 +160,17 @@ class CommitPartsTest {
   }
 
   @Test
-  void whatIsInFilesIsLoggedAsItWas() {
+  void rowsThatArePackedInFilesReachASharedLogUnpacked() {
     assertTrue(records.size() > 2, () -> records.size() + " records");
     CommitParts parts = new CommitParts(new ScratchFiles(folder), 0);
-    records.forEach(part -> parts.add(FIRST, part));
+    List<LogRecord> packed = new ArrayList<>();
+    EffectsCodec.encodeOneByOne(EffectsCodec.decode(records, CatalogVersion.empty()), null, false)
+        .forEachRemaining(packed::add);
+    assertTrue(packed.getLast().payload().length < records.getLast().payload().length);
+    packed.forEach(part -> parts.add(FIRST, part));
     List<LogRecord> again = new ArrayList<>();
-    EffectsCodec.encodeOneByOne(parts.effects(CatalogVersion.empty())).forEachRemaining(again::add);
+    EffectsCodec.encodeOneByOne(parts.effects(CatalogVersion.empty()), null, true)
+        .forEachRemaining(again::add);
     assertEquals(records.size(), again.size());
     for (int i = 0; i < again.size(); i++) {
       assertArrayEquals(records.get(i).payload(), again.get(i).payload());
