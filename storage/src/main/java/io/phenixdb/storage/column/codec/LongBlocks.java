@@ -21,6 +21,9 @@ final class LongBlocks {
   /** With fewer equal numbers in a row runs are not worth a try. */
   private static final int MIN_RUN = 4;
 
+  private static final int SAMPLED_STEPS = 256;
+  private static final int STEPS_IN_A_ROW = 32;
+
   private static final String UNKNOWN_CODEC = "an unknown codec of numbers, ";
 
   private LongBlocks() {}
@@ -38,7 +41,7 @@ final class LongBlocks {
           && writeRuns(values, count, runs, frame, depth, out)) {
         return;
       }
-      if (depth == 0 && count > 2) {
+      if (depth == 0 && count > 2 && mayHaveSmallSteps(values, count, frame)) {
         long[] differences = new long[count - 1];
         for (int i = 0; i < differences.length; i++) {
           differences[i] = values[i + 1] - values[i];
@@ -52,6 +55,20 @@ final class LongBlocks {
       }
     }
     writeFrame(values, count, frame, out);
+  }
+
+  /** Whether a sample of the differences between neighbours is narrower than the frame. */
+  private static boolean mayHaveSmallSteps(long[] values, int count, NumberFrame frame) {
+    if (count <= 2 * SAMPLED_STEPS) {
+      return true;
+    }
+    long[] steps = new long[SAMPLED_STEPS];
+    int distance = count / (SAMPLED_STEPS / STEPS_IN_A_ROW);
+    for (int i = 0; i < steps.length; i++) {
+      int at = i / STEPS_IN_A_ROW * distance + i % STEPS_IN_A_ROW;
+      steps[i] = values[at + 1] - values[at];
+    }
+    return (long) NumberFrame.of(steps, steps.length).bits() * count / Byte.SIZE < frame.bytes();
   }
 
   private static void writeFrame(long[] values, int count, NumberFrame frame, ByteWriter out) {

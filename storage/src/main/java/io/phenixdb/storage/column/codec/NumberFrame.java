@@ -20,10 +20,7 @@ record NumberFrame(long base, int bits, int exceptions, long bytes) {
     for (int i = 1; i < count; i++) {
       min = Math.min(min, values[i]);
     }
-    int[] byBits = new int[65];
-    for (int i = 0; i < count; i++) {
-      byBits[64 - Long.numberOfLeadingZeros(values[i] - min)]++;
-    }
+    int[] byBits = widths(values, count, min);
     int widest = 64;
     while (widest > 0 && byBits[widest] == 0) {
       widest--;
@@ -44,6 +41,28 @@ record NumberFrame(long base, int bits, int exceptions, long bytes) {
       }
     }
     return new NumberFrame(min, best, bestExceptions, bestBytes);
+  }
+
+  /** How many differences need each number of bits. */
+  private static int[] widths(long[] values, int count, long min) {
+    // Neighbours mostly have one width. With separate counters their increments overlap.
+    int[] even = new int[Long.SIZE + 1];
+    int[] odd = new int[Long.SIZE + 1];
+    for (int i = 1; i < count; i += 2) {
+      even[width(values[i - 1] - min)]++;
+      odd[width(values[i] - min)]++;
+    }
+    if (count % 2 == 1) {
+      even[width(values[count - 1] - min)]++;
+    }
+    for (int bits = 0; bits <= Long.SIZE; bits++) {
+      even[bits] += odd[bits];
+    }
+    return even;
+  }
+
+  private static int width(long difference) {
+    return Long.SIZE - Long.numberOfLeadingZeros(difference);
   }
 
   private static long bytes(int count, int bits) {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextInput extends Reader {
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final long LINE_FEEDS = 0x0A0A0A0A0A0A0A0AL;
+  private static final long LOW_BITS = 0x7F7F7F7F7F7F7F7FL;
 
   private final InputStream in;
   private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).flip();
@@ -125,10 +127,14 @@ public final class TextInput extends Reader {
     }
     CharBuffer out = CharBuffer.wrap(target, offset, length);
     while (true) {
+      int start = bytes.position();
       CoderResult result = decoder.decode(bytes, out, ended);
       int count = out.position() - offset;
       if (count > 0) {
-        countLines(target, offset, count);
+        line +=
+            decoder.charset().equals(StandardCharsets.UTF_8)
+                ? lineFeedsFrom(start)
+                : lineFeeds(target, offset, count);
         return count;
       }
       if (result.isError()) {
@@ -148,12 +154,26 @@ public final class TextInput extends Reader {
     }
   }
 
-  private void countLines(char[] text, int offset, int count) {
+  private static int lineFeeds(char[] text, int offset, int count) {
+    int lines = 0;
     for (int i = offset; i < offset + count; i++) {
-      if (text[i] == '\n') {
-        line++;
-      }
+      lines += text[i] == '\n' ? 1 : 0;
     }
+    return lines;
+  }
+
+  /** Counts the line feeds of UTF-8 up to the buffer's position, eight bytes at a time. */
+  private int lineFeedsFrom(int start) {
+    int lines = 0;
+    int at = start;
+    for (int last = bytes.position() - Long.BYTES; at <= last; at += Long.BYTES) {
+      long word = bytes.getLong(at) ^ LINE_FEEDS;
+      lines += Long.bitCount(~(((word & LOW_BITS) + LOW_BITS) | word | LOW_BITS));
+    }
+    for (; at < bytes.position(); at++) {
+      lines += bytes.get(at) == '\n' ? 1 : 0;
+    }
+    return lines;
   }
 
   @Override
