@@ -313,6 +313,11 @@ public final class EmbeddedSession implements TransactionalSession {
   }
 
   @Override
+  public long settingsVersion() {
+    return environment.settingsVersion();
+  }
+
+  @Override
   public void setOption(String name, String value) {
     environment.changes().setBetweenStatements(name, value);
   }

@@ -27,6 +27,7 @@ final class SessionEnvironment {
   private final OtherSessions control;
   private final SequenceValues sequences = new SequenceValues();
   private SessionView view;
+  private long views;
   private ValueConversion values;
 
   SessionEnvironment(
@@ -108,7 +109,7 @@ final class SessionEnvironment {
     if (status.idleTransactionLimitMillis() > 0 || status.transactionLimitMillis() > 0) {
       services.registry().watchTransactions();
     }
-    view = newView();
+    renewView();
     values =
         values.in(
             settings.datetimeInput(
@@ -117,6 +118,16 @@ final class SessionEnvironment {
 
   private void renewView() {
     view = newView();
+    views++;
+  }
+
+  /** The defaults of transactions change without a new view. */
+  long settingsVersion() {
+    int modes =
+        transactions.defaultIsolation().ordinal() << 2
+            | (transactions.defaultReadOnly() ? 2 : 0)
+            | (transactions.autoCommit() ? 1 : 0);
+    return views << Byte.SIZE | modes;
   }
 
   private SessionView newView() {

@@ -82,7 +82,6 @@ final class SessionOptions {
   }
 
   String get(String name) {
-    // The PostgreSQL port asks for several settings after each statement, by their exact names.
     SettingDefinition exact = SettingDefinition.all().get(name);
     if (exact != null) {
       return get(exact);

@@ -262,7 +262,9 @@ final class StatementExecutor {
         outcome.updateCount(),
         plan.columns(),
         outcome.rows(),
-        Stream.concat(statement.warnings().stream(), outcome.warnings().stream()).toList(),
+        statement.warnings().isEmpty()
+            ? outcome.warnings()
+            : Stream.concat(statement.warnings().stream(), outcome.warnings().stream()).toList(),
         limits.maxRows());
   }
 

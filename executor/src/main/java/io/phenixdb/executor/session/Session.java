@@ -119,6 +119,14 @@ public interface Session extends AutoCloseable {
   /** A setting as SHOW prints it; 42704 for an unknown name. */
   String option(String name);
 
+  /**
+   * A number that changes whenever a setting that outlasts transactions does, so that clients need
+   * not read them all after each statement. Negative if the session cannot tell.
+   */
+  default long settingsVersion() {
+    return -1;
+  }
+
   /** Changes a setting as SET does; 42704 or 22023 when name or value are no good. */
   void setOption(String name, String value);
 

@@ -4,10 +4,13 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredRowReader;
 import io.phenixdb.storage.table.state.DatabaseState.Published;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
@@ -30,6 +33,7 @@ final class PublishedRowReader implements PointReader {
   private final Catalog catalog;
   private final long tableId;
   private final StoredRowReader rows;
+  private final IndexColumns keyColumns;
   private final long sessionId;
   private final boolean learnedFrom;
 
@@ -38,17 +42,25 @@ final class PublishedRowReader implements PointReader {
       CatalogVersion catalog,
       long tableId,
       StoredRowReader rows,
+      IndexColumns keyColumns,
       long sessionId) {
     this.system = system;
     this.catalog = catalog;
     this.tableId = tableId;
     this.rows = rows;
+    this.keyColumns = keyColumns;
     this.sessionId = sessionId;
     this.learnedFrom = catalog.isLearnedFrom(tableId);
   }
 
   @Override
   public int read(@Nullable Transaction transaction, long key, @Nullable ColumnVector[] columns) {
+    if (transaction != null && transaction.isolation() == IsolationLevel.SERIALIZABLE) {
+      ColumnVector[] column = {
+        new LongColumn(keyColumns.types().getFirst(), new long[] {key}, null, 1)
+      };
+      return read(transaction, column, columns);
+    }
     if (transaction != null) {
       return readsCommitted(transaction)
           ? learnedFrom(transaction, rows.read(transaction.snapshotTimestamp(), key, columns))
@@ -76,9 +88,14 @@ final class PublishedRowReader implements PointReader {
       }
     }
     if (transaction != null) {
-      return readsCommitted(transaction)
-          ? learnedFrom(transaction, rows.read(transaction.snapshotTimestamp(), key, columns))
-          : UNDECIDED;
+      if (!readsCommitted(transaction)) {
+        return UNDECIDED;
+      }
+      int row = rows.read(transaction.snapshotTimestamp(), key, columns);
+      if (row != UNDECIDED && transaction.isolation() == IsolationLevel.SERIALIZABLE) {
+        ((EngineTransaction) transaction).reads(tableId).addKey(keyColumns, key, 0);
+      }
+      return learnedFrom(transaction, row);
     }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Published seen = published();
@@ -149,7 +166,7 @@ final class PublishedRowReader implements PointReader {
   private boolean readsCommitted(Transaction transaction) {
     return transaction instanceof EngineTransaction own
         && own.catalog() == catalog
-        && own.readers().readsCommitted(tableId)
+        && own.readers().hasNoWrites(tableId)
         && system.recorder() == null;
   }
 

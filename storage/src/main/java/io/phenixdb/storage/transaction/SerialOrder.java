@@ -4,9 +4,8 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +37,11 @@ final class SerialOrder {
   private static final int EAGER_CHECKS = 4;
   private static final long NONE = Long.MAX_VALUE;
 
-  private final Set<Member> open = new HashSet<>();
+  private final Set<Member> open = new LinkedHashSet<>();
+
+  /** The open members that have an {@code out}. The list is replaced, never changed. */
+  private List<Member> committingPivots = List.of();
+
   private final Deque<Finished> finished = new ArrayDeque<>();
 
   /** The commit timestamps of the finished writers whose reads were unchanged. */
@@ -107,17 +110,13 @@ final class SerialOrder {
      * out} without them.
      */
     void startAgain(Runnable take) {
-      List<Member> pivots = new ArrayList<>();
+      List<Member> pivots;
       synchronized (SerialOrder.this) {
         open.add(this);
         snapshot = NONE;
         writer = false;
         overtaken = false;
-        for (Member other : open) {
-          if (other.out != NONE) {
-            pivots.add(other);
-          }
-        }
+        pivots = committingPivots;
       }
       pivots.forEach(pivot -> pivot.settled.join());
       take.run();
@@ -168,6 +167,7 @@ final class SerialOrder {
         }
         later.forEach(other -> other.overtaken = true);
         out = first;
+        committingPivots = open.stream().filter(other -> other.out != NONE).toList();
       }
     }
 
@@ -254,6 +254,9 @@ final class SerialOrder {
       try {
         synchronized (SerialOrder.this) {
           open.remove(this);
+          if (out != NONE) {
+            committingPivots = committingPivots.stream().filter(open::contains).toList();
+          }
           if (!committed && !writer && snapshot != NONE && !transaction.reads().isEmpty()) {
             finish(snapshot);
           }

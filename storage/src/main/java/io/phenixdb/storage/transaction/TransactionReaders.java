@@ -81,9 +81,12 @@ final class TransactionReaders implements RowSource {
    * table: it has none of its own, and need not note what it reads.
    */
   boolean readsCommitted(long tableId) {
+    return hasNoWrites(tableId) && transaction.isolation() != IsolationLevel.SERIALIZABLE;
+  }
+
+  boolean hasNoWrites(long tableId) {
     transaction.checkActive();
-    return transaction.isolation() != IsolationLevel.SERIALIZABLE
-        && transaction.writeSet().find(tableId) == null;
+    return transaction.writeSet().find(tableId) == null;
   }
 
   @Override

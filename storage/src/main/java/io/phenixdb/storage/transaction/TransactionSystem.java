@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.schedule.Pacer;
+import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredRowReader;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -246,7 +247,8 @@ public final class TransactionSystem {
     StoredRowReader rows = StoredRowReader.of(store, table, keyColumns, columns);
     return rows == null
         ? null
-        : new PublishedRowReader(this, published, table.id(), rows, sessionId);
+        : new PublishedRowReader(
+            this, published, table.id(), rows, new IndexColumns(table, keyColumns), sessionId);
   }
 
   /** The catalog of a fresh pin; moves the pin on when a commit came in between. */

@@ -15,6 +15,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -197,15 +198,21 @@ class PointReaderTest {
   }
 
   @Test
-  void aSerializableTransactionReadsWhereItsReadsAreNoted() {
+  void theLookupsOfSerializableTransactionsPreventWriteSkew() {
     try (StorageEngine engine = open()) {
       Tables.create(engine, PERSON);
-      Tables.insert(engine, PERSON, person(1));
       PointReader byId = reader(engine, List.of(0), 3);
-      try (Transaction transaction =
-          engine.begin(io.phenixdb.storage.engine.IsolationLevel.SERIALIZABLE, false)) {
-        @Nullable ColumnVector[] columns = new @Nullable ColumnVector[1];
-        assertEquals(PointReader.UNDECIDED, byId.read(transaction, 1, columns));
+      @Nullable ColumnVector[] columns = new @Nullable ColumnVector[1];
+      try (Transaction first = engine.begin(IsolationLevel.SERIALIZABLE, false);
+          Transaction second = engine.begin(IsolationLevel.SERIALIZABLE, false)) {
+        assertEquals(PointReader.ABSENT, byId.read(first, 2, columns));
+        assertEquals(PointReader.ABSENT, byId.read(second, 1, columns));
+        Tables.insert(first, PERSON, person(1));
+        Tables.insert(second, PERSON, person(2));
+        first.commit();
+        assertEquals(
+            SqlState.SERIALIZATION_FAILURE,
+            assertThrows(DatabaseException.class, second::commit).state());
       }
     }
   }

@@ -10,6 +10,7 @@ import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.catalog.Dialect;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings that clients are told without asking: all of them when a session begins, then those that
@@ -40,6 +41,21 @@ final class SettingReports {
   private String encoding = "UTF8";
   private DateStyle dateStyle = DateStyle.DEFAULT;
   private String dateStyleSetting = dateStyle.toString();
+  private @Nullable TextOutput datetimes;
+  private final Watch reports = new Watch();
+  private final Watch encodings = new Watch();
+  private final Watch styles = new Watch();
+
+  /** Tells whether settings may have changed since it was last asked. */
+  private final class Watch {
+    private long seen = -1;
+
+    boolean hasNews() {
+      long before = seen;
+      seen = session.settingsVersion();
+      return seen < 0 || seen != before;
+    }
+  }
 
   SettingReports(Session session) {
     this.session = session;
@@ -64,6 +80,9 @@ final class SettingReports {
 
   /** Tells what has changed since the last time. */
   void tellChanges(ServerOutput out) {
+    if (!reports.hasNews()) {
+      return;
+    }
     followEncoding(out);
     CHANGING.forEach((name, ours) -> {
       String value = session.option(ours);
@@ -75,7 +94,8 @@ final class SettingReports {
 
   /** Takes up the session's client_encoding. */
   void followEncoding(ServerOutput out) {
-    String name = session.option(SettingDefinition.CLIENT_ENCODING);
+    String name =
+        encodings.hasNews() ? session.option(SettingDefinition.CLIENT_ENCODING) : encoding;
     if (!name.equals(encoding)) {
       encoding = name;
       out.encodeIn(ClientEncodings.charset(name));
@@ -84,6 +104,13 @@ final class SettingReports {
 
   /** How dates and times are shown. */
   TextOutput datetimes() {
+    if (styles.hasNews() || datetimes == null) {
+      datetimes = readStyles();
+    }
+    return datetimes;
+  }
+
+  private TextOutput readStyles() {
     String setting = session.option(SettingDefinition.DATE_STYLE);
     if (!setting.equals(dateStyleSetting)) {
       dateStyle = DateStyle.DEFAULT.with(setting);
