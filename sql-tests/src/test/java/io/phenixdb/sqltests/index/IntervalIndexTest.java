@@ -55,7 +55,7 @@ class IntervalIndexTest {
     compare(
         type,
         range.apply("nullif(n, 500)", "nullif(n, 1500) + n % 9 * (1 + n % 101 / 100 * 90)"),
-        List.of("&&", "@>", "<@", "="),
+        List.of("&&", "@>", "<@", "=", "-|-"),
         n -> range.apply("" + n, n + " + " + n % 9),
         n -> "v @> (" + bound.formatted(n) + ")");
   }

@@ -84,6 +84,11 @@ public enum MultirangeFunction implements ComputedFunction {
   }
 
   @Override
+  public boolean mayUseTimeZone() {
+    return false;
+  }
+
+  @Override
   public Declaration declaration() {
     return overloads.getFirst();
   }

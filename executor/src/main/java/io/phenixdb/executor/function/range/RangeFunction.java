@@ -73,6 +73,11 @@ public enum RangeFunction implements ComputedFunction {
   }
 
   @Override
+  public boolean mayUseTimeZone() {
+    return false;
+  }
+
+  @Override
   public Declaration declaration() {
     return overloads.getFirst();
   }

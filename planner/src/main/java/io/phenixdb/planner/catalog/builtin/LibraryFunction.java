@@ -6,4 +6,11 @@ public non-sealed interface LibraryFunction extends ExtendedFunction {
   default boolean sortsFirstArgument() {
     return false;
   }
+
+  /**
+   * Whether the session's time zone can matter if it takes or returns a timestamp with time zone.
+   */
+  default boolean mayUseTimeZone() {
+    return true;
+  }
 }

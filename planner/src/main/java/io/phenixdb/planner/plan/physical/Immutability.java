@@ -5,11 +5,13 @@ import io.phenixdb.parser.routine.Body;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -81,8 +83,12 @@ public final class Immutability {
     };
   }
 
+  /** Whether it is a timestamp with time zone, or a range that is made of such. */
   private static boolean isMoment(Expression expression) {
-    return expression.type().kind() == TypeKind.TIMESTAMP_TZ;
+    return expression.type().kind() == TypeKind.TIMESTAMP_TZ
+        || (expression instanceof Expression.Call call
+            && call.type().is(ExtendedKind.TSTZRANGE)
+            && call.arguments().stream().anyMatch(Immutability::isMoment));
   }
 
   private static boolean isNull(Expression expression) {
@@ -105,6 +111,8 @@ public final class Immutability {
           DatetimeFunction.ISFINITE ->
           true;
 
+      case LibraryFunction function when !function.mayUseTimeZone() ->
+          function.isSteadyFor(Stability.IMMUTABLE);
       default -> call.function().isSteadyFor(Stability.IMMUTABLE) && !zoned;
     };
   }

@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param position of that column in the index
  */
 record IntervalConditions(int column, int position) {
-  /** The executor's functions whose operands have a value in common, unless one is empty. */
+  /**
+   * The executor's functions whose operands have a value or a bound in common, unless one is empty.
+   */
   private static final Set<String> OVERLAPPING =
       Set.of(
           "RANGE_OVERLAPS",
+          "RANGE_ADJACENT",
           "RANGE_CONTAINS",
           "RANGE_CONTAINED",
           "RANGE_CONTAINS_VALUE",
