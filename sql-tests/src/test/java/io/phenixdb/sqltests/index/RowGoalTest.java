@@ -456,4 +456,21 @@ class RowGoalTest {
     assertEquals(expected, Sql.rows(connection, sql, parameters), sql);
     return Sql.analyzed(connection, sql, parameters);
   }
+
+  @Test
+  void tiesAndSortedSubqueriesReadFewRows() throws SQLException {
+    for (String sql :
+        List.of(
+            "SELECT doc FROM chunk ORDER BY doc OFFSET 1 FETCH FIRST 6 ROWS WITH TIES",
+            "SELECT id, n FROM (SELECT id, rank() OVER (ORDER BY doc DESC, kind) AS n FROM chunk WHERE kind > 0) r WHERE n <= 5 ORDER BY id",
+            "SELECT * FROM (SELECT DISTINCT ON (doc) doc, id FROM chunk ORDER BY doc, id DESC) d WHERE doc = 7",
+            "SELECT id FROM (SELECT * FROM chunk ORDER BY kind, id) s WHERE doc = 7")) {
+      Sql.execute(connection, "SET enable_rewrites = off");
+      var expected = Sql.rows(connection, sql);
+      Sql.execute(connection, "RESET enable_rewrites");
+      assertEquals(expected, Sql.rows(connection, sql), sql);
+      String plan = Sql.analyzed(connection, sql);
+      assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
+    }
+  }
 }

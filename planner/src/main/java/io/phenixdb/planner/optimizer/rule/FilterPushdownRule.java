@@ -20,13 +20,17 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 
-/** Moves conditions below the operators that Calcite's rules do not pass: barriers and windows. */
+/**
+ * Moves conditions below the operators that Calcite's rules do not pass: barriers, sorts and
+ * windows.
+ */
 final class FilterPushdownRule extends RelOptRule {
   private static final Set<SqlKind> LEAKPROOF =
       EnumSet.of(
@@ -74,6 +78,7 @@ final class FilterPushdownRule extends RelOptRule {
               && !RelOptUtil.InputFinder.bits(term).intersects(barrier.volatileColumns());
       case OptimizerBarrier barrier ->
           barrier.isMaterialized() ? RexUtil.isDeterministic(term) : isLeakproof(term);
+      case Sort sort -> sort.fetch == null && sort.offset == null && RexUtil.isDeterministic(term);
       case PerRowJoin join ->
           RexUtil.isDeterministic(term)
               && RelOptUtil.InputFinder.bits(term).length()

@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.plan.physical.WindowFunction;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +17,11 @@ import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -28,6 +32,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  *     X                                                   Sort(a, fetch 40)
  *                                                           X
  * </pre>
+ *
+ * <p>For RANK, which also implements WITH TIES, the input is the rows whose leading key is among
+ * those of the first 40.
  *
  * <p>It does not fire with partitions or other windows, or for floating-point keys: a limit would
  * make the order of distances approximate.
@@ -58,6 +66,7 @@ final class RowNumberLimitRule extends RelOptRule {
     List<RexOver> windows = Rewrites.windows(project.getProjects());
     if (windows.size() != 1
         || call.rel(2) instanceof Sort
+        || (isRank(windows.getFirst()) && !isRepeatable(project.getInput()))
         || !(order(windows.getFirst()) instanceof RelCollation order)) {
       return;
     }
@@ -77,6 +86,9 @@ final class RowNumberLimitRule extends RelOptRule {
                 order,
                 null,
                 builder.makeExactLiteral(BigDecimal.valueOf(last.longValue())));
+        if (isRank(windows.getFirst())) {
+          first = withTies(project.getInput(), first, order.getKeys().getFirst());
+        }
         call.transformTo(Plans.withInput(filter, 0, Plans.withInput(project, 0, first)));
         return;
       }
@@ -85,7 +97,7 @@ final class RowNumberLimitRule extends RelOptRule {
 
   /** The order in which a window numbers all rows, or null. */
   private static @Nullable RelCollation order(RexOver over) {
-    if (WindowOperator.functionOf(over) != WindowFunction.ROW_NUMBER
+    if ((WindowOperator.functionOf(over) != WindowFunction.ROW_NUMBER && !isRank(over))
         || !over.getWindow().partitionKeys.isEmpty()
         || over.getWindow().orderKeys.isEmpty()) {
       return null;
@@ -100,5 +112,35 @@ final class RowNumberLimitRule extends RelOptRule {
           new RelFieldCollation(column.getIndex(), key.getDirection(), key.getNullDirection()));
     }
     return RelCollations.of(keys);
+  }
+
+  private static boolean isRank(RexOver over) {
+    return WindowOperator.functionOf(over) == WindowFunction.RANK;
+  }
+
+  /** Whether reading an input twice is cheap and gives the same rows. */
+  private static boolean isRepeatable(RelNode input) {
+    return switch (input.stripped()) {
+      case Project project ->
+          project.getProjects().stream().allMatch(RexInputRef.class::isInstance)
+              && isRepeatable(project.getInput());
+      case Filter filter ->
+          RexUtil.isDeterministic(filter.getCondition()) && isRepeatable(filter.getInput());
+      case TableScan scan ->
+          scan.getTable().unwrap(TableDefinition.class) instanceof TableDefinition table
+              && !table.isForeign();
+      default -> false;
+    };
+  }
+
+  private static RelNode withTies(RelNode all, RelNode first, int key) {
+    RexBuilder builder = all.getCluster().getRexBuilder();
+    RexInputRef own = builder.makeInputRef(all, key);
+    RexNode same =
+        builder.makeCall(
+            SqlStdOperatorTable.IS_NOT_DISTINCT_FROM,
+            own,
+            builder.makeInputRef(own.getType(), all.getRowType().getFieldCount() + key));
+    return LogicalJoin.create(all, first, List.of(), same, Set.of(), JoinRelType.SEMI);
   }
 }
