@@ -15,7 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -47,14 +49,24 @@ final class ColumnSample {
 
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final int valuesPerBlock;
-  private final List<Sampled> values = new ArrayList<>();
+  private final Map<Object, Occurrences> byValue = new HashMap<>();
   private int blocks;
   private long blockRows;
   private long sampled;
   private long nulls;
 
-  /** A value and the number of the block that it comes from. */
-  private record Sampled(Object value, int block) {}
+  /** A distinct value of the sample. */
+  private static final class Occurrences {
+    final Object value;
+    final int firstBlock;
+    int count;
+    boolean inSeveralBlocks;
+
+    Occurrences(Object value, int firstBlock) {
+      this.value = value;
+      this.firstBlock = firstBlock;
+    }
+  }
 
   /** A sample that spreads its capacity over some blocks. */
   ColumnSample(int blocks) {
@@ -86,7 +98,12 @@ final class ColumnSample {
       if (value == null) {
         nulls++;
       } else {
-        values.add(new Sampled(value, blocks));
+        Occurrences seen =
+            byValue.computeIfAbsent(
+                value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value,
+                _ -> new Occurrences(value, blocks));
+        seen.count++;
+        seen.inSeveralBlocks |= seen.firstBlock != blocks;
       }
     }
   }
@@ -94,7 +111,7 @@ final class ColumnSample {
   private static @Nullable Object value(ColumnVector column, int row) {
     return switch (column) {
       case LongColumn longs -> (Object) longs.get(row);
-      case DoubleColumn doubles -> doubles.get(row);
+      case DoubleColumn doubles -> doubles.get(row) + 0.0; // One zero for both signs.
       case BytesColumn bytes -> abbreviated(bytes.get(row));
       case VectorColumn ignored -> null;
       case ArrayColumn ignored -> null;
@@ -108,16 +125,14 @@ final class ColumnSample {
    */
   ColumnStatistics statistics(double rows) {
     double nullShare = (double) nulls / sampled;
-    if (values.isEmpty()) {
+    if (byValue.isEmpty()) {
       return new ColumnStatistics(1, nullShare, List.of(), List.of());
     }
-    values.sort((a, b) -> {
-      int byValue = ValueOrder.compare(a.value(), b.value());
-      return byValue != 0 ? byValue : Integer.compare(a.block(), b.block());
-    });
-    List<CommonValue> counted = counted();
+    List<CommonValue> counted = new ArrayList<>();
+    byValue.values().forEach(each -> counted.add(new CommonValue(each.value, each.count)));
+    counted.sort((a, b) -> ValueOrder.compare(a.value(), b.value()));
     double once = counted.stream().filter(each -> each.share() == 1).count();
-    double count = values.size();
+    double count = (double) (sampled - nulls);
     double population = Math.max(count, rows * (1 - nullShare));
     double drawnFrom = lieTogether() ? Math.clamp(blockRows, count, population) : population;
     double distinct =
@@ -125,48 +140,27 @@ final class ColumnSample {
             ? population
             : count * counted.size() / (count - once + once * count / drawnFrom);
     distinct *= population / drawnFrom;
-    if (values.getFirst().value() instanceof Long least
-        && values.getLast().value() instanceof Long most) {
+    if (counted.getFirst().value() instanceof Long least
+        && counted.getLast().value() instanceof Long most) {
       distinct = Math.min(distinct, (double) most - least + 1); // There are no more integers.
     }
     distinct = Math.clamp(distinct, counted.size(), Math.max(counted.size(), population));
-    return new ColumnStatistics(distinct, nullShare, common(counted, distinct), bounds());
+    return new ColumnStatistics(distinct, nullShare, common(counted, distinct), bounds(counted));
   }
 
   /** Whether most values that came more than once came from a single block. */
   private boolean lieTogether() {
-    int inOneBlock = 0;
-    int inSeveral = 0;
-    int from = 0;
-    for (int i = 1; i <= values.size(); i++) {
-      Sampled first = values.get(from);
-      Sampled last = values.get(i - 1);
-      if (i == values.size() || ValueOrder.compare(values.get(i).value(), first.value()) != 0) {
-        inOneBlock += i - from > 1 && first.block() == last.block() ? 1 : 0;
-        inSeveral += first.block() == last.block() ? 0 : 1;
-        from = i;
-      }
+    int balance = 0;
+    for (Occurrences each : byValue.values()) {
+      balance += each.inSeveralBlocks ? -1 : each.count > 1 ? 1 : 0;
     }
-    return inOneBlock > inSeveral;
-  }
-
-  /** The distinct values with their numbers of occurrences. */
-  private List<CommonValue> counted() {
-    List<CommonValue> counted = new ArrayList<>();
-    int from = 0;
-    for (int i = 1; i <= values.size(); i++) {
-      if (i == values.size()
-          || ValueOrder.compare(values.get(i).value(), values.get(from).value()) != 0) {
-        counted.add(new CommonValue(values.get(from).value(), i - from));
-        from = i;
-      }
-    }
-    return counted;
+    return balance > 0;
   }
 
   private List<CommonValue> common(List<CommonValue> counted, double distinct) {
     boolean all = counted.size() <= MAX_COMMON && distinct < counted.size() + 0.5;
-    double least = all ? 0 : Math.max(MIN_COMMON_COUNT, COMMON_FACTOR * values.size() / distinct);
+    double least =
+        all ? 0 : Math.max(MIN_COMMON_COUNT, COMMON_FACTOR * (sampled - nulls) / distinct);
     return counted.stream()
         .filter(each -> each.share() >= least)
         .sorted(Comparator.comparingDouble(CommonValue::share).reversed())
@@ -175,15 +169,16 @@ final class ColumnSample {
         .toList();
   }
 
-  private List<Object> bounds() {
-    if (values.size() < 2) {
-      return List.of();
-    }
+  private List<Object> bounds(List<CommonValue> counted) {
+    long values = sampled - nulls;
+    long count = values < 2 ? 0 : Math.min(HISTOGRAM_BOUNDS, values);
     List<Object> bounds = new ArrayList<>();
-    int count = Math.min(HISTOGRAM_BOUNDS, values.size());
-    for (int i = 0; i < count; i++) {
-      int position = (int) ((long) i * (values.size() - 1) / (count - 1));
-      bounds.add(shortened(values.get(position).value()));
+    long passed = 0;
+    for (CommonValue each : counted) {
+      passed += (long) each.share();
+      while (bounds.size() < count && bounds.size() * (values - 1) / (count - 1) < passed) {
+        bounds.add(shortened(each.value()));
+      }
     }
     return bounds;
   }
