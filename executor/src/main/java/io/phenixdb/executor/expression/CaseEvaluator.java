@@ -21,8 +21,7 @@ public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results,
 
   @Override
   public boolean constant() {
-    return conditions.stream().allMatch(Evaluator::constant)
-        && results.stream().allMatch(Evaluator::constant);
+    return Evaluator.areConstant(conditions) && Evaluator.areConstant(results);
   }
 
   @Override

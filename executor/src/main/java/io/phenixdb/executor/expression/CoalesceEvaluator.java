@@ -13,7 +13,7 @@ public record CoalesceEvaluator(List<Evaluator> operands, DataType type) impleme
 
   @Override
   public boolean constant() {
-    return operands.stream().allMatch(Evaluator::constant);
+    return Evaluator.areConstant(operands);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled expression. Immutable and thread-safe; all state is in the context. */
@@ -98,5 +99,15 @@ public interface Evaluator {
   /** The value of a {@link #constant} evaluator in its layout, or null. */
   default @Nullable Object value(EvaluationContext context) {
     return BoxedValues.get(evaluate(ONE_ROW, context), 0);
+  }
+
+  /** Whether all are {@link #constant}. It is asked at each evaluation, so it allocates nothing. */
+  static boolean areConstant(List<Evaluator> evaluators) {
+    for (int i = 0; i < evaluators.size(); i++) {
+      if (!evaluators.get(i).constant()) {
+        return false;
+      }
+    }
+    return true;
   }
 }

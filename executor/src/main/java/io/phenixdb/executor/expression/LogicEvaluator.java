@@ -28,7 +28,7 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
 
   @Override
   public boolean constant() {
-    return operands.stream().allMatch(Evaluator::constant);
+    return Evaluator.areConstant(operands);
   }
 
   @Override

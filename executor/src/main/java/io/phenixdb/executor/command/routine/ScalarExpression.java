@@ -18,10 +18,11 @@ record ScalarExpression(
     Evaluator evaluator,
     DataType type,
     Scope scope,
+    List<EmbeddedPlan.Binding> bindings,
     List<Variable.Scalar> variables,
     ExecutionContext context) {
 
-  /** Null if the statement is anything else, or if it reads a record, whose type may change. */
+  /** Null if the statement is anything else. */
   static @Nullable ScalarExpression of(
       RoutineCache.Prepared prepared, Scope scope, Supplier<ExecutionContext> context) {
     if (prepared.readsTables()
@@ -33,8 +34,7 @@ record ScalarExpression(
     List<DataType> wanted = prepared.plan().statement().parameters();
     List<Variable.Scalar> variables = new ArrayList<>();
     for (EmbeddedPlan.Binding binding : prepared.plan().bindings()) {
-      if (binding.names().size() > 1
-          || variables.size() >= wanted.size()
+      if (variables.size() >= wanted.size()
           || !(scope.find(binding.names()) instanceof Variable.Scalar variable)
           || !variable.type().equals(binding.type())
           || !variable.type().type().equals(wanted.get(variables.size()))) {
@@ -46,8 +46,21 @@ record ScalarExpression(
         evaluator,
         prepared.type().fields().getFirst().type(),
         scope,
+        prepared.plan().bindings(),
         variables,
         context.get().with(new @Nullable Object[variables.size()]));
+  }
+
+  /** Whether its names mean the same variables. A record gets new fields when its type changes. */
+  @SuppressWarnings("ReferenceEquality")
+  boolean isValidIn(Scope current) {
+    for (int i = 0; i < variables.size() && current == scope; i++) {
+      List<String> names = bindings.get(i).names();
+      if (names.size() > 1 && scope.find(names) != variables.get(i)) {
+        return false;
+      }
+    }
+    return current == scope;
   }
 
   Value evaluate() {

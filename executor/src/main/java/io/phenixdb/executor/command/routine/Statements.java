@@ -141,7 +141,7 @@ final class Statements {
   /** The value of an expression. */
   Value value(Sql expression, Scope scope) {
     ScalarExpression simple = expressions.get(expression);
-    if (simple == null || simple.scope() != scope) {
+    if (simple == null || !simple.isValidIn(scope)) {
       RoutineCache.Prepared known = cache.find(frame, expression, frame.planning(host));
       simple = known == null ? null : ScalarExpression.of(known, scope, this::context);
       if (simple == null) {
