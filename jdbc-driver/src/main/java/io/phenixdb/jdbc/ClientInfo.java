@@ -59,7 +59,7 @@ final class ClientInfo {
       // SET may have changed it. Without auto-commit, asking would begin a transaction.
       copy.setProperty(
           PhenixDatabaseMetaData.APPLICATION_NAME,
-          String.valueOf(connection.query("SHOW application_name").getFirst()[0]));
+          String.valueOf(connection.query("SHOW application_name").get(0)[0]));
     }
     return copy;
   }

@@ -30,7 +30,6 @@ record ConnectionMode(
   static void addDefaults(Properties properties) throws SQLException {
     if (Compatibility.of(properties) == Compatibility.POSTGRESQL) {
       properties.putIfAbsent(ConnectionProperty.PRODUCT_NAME.propertyName(), "PostgreSQL");
-
       properties.putIfAbsent(ConnectionProperty.ALLOW_MULTI_QUERIES.propertyName(), "true");
       properties.putIfAbsent(ConnectionProperty.ROUTING.propertyName(), "off");
       TimeZone zone =

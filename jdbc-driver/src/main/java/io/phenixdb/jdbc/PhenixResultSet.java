@@ -405,9 +405,8 @@ class PhenixResultSet extends ReadingResultSet {
     if (!connection.mode().isPostgres()) {
       return SqlErrors.unsupported("a change through a read-only result set");
     }
-    boolean wanted =
-        getStatement() instanceof Statement statement
-            && statement.getResultSetConcurrency() == CONCUR_UPDATABLE;
+    Statement statement = getStatement();
+    boolean wanted = statement != null && statement.getResultSetConcurrency() == CONCUR_UPDATABLE;
     String table = wanted && !columns.columns.isEmpty() ? getMetaData().getTableName(1) : "";
     return SqlErrors.of(
         SqlErrors.INVALID_STATE,

@@ -129,11 +129,11 @@ public final class MemoryBlob implements Blob {
   @Override
   public void truncate(long length) throws SQLException {
     byte[] present = content();
-    change(
-        Arrays.copyOf(
-            present,
-            Math.toIntExact(
-                Math.max(0, store == NOWHERE ? Math.min(length, present.length) : length))));
+    long kept = Math.max(0, store.equals(NOWHERE) ? Math.min(length, present.length) : length);
+    if (kept >= Integer.MAX_VALUE) {
+      throw SqlErrors.of("54000", "a blob cannot have " + length + " bytes");
+    }
+    change(Arrays.copyOf(present, (int) kept));
   }
 
   @Override
