@@ -115,7 +115,6 @@ final class SessionOptions {
           clientDialect.isPostgres()
               ? TimeZones.toPostgres(settings.zone())
               : settings.get(setting);
-
       default ->
           clientDialect.isPostgres() && Timeouts.includes(setting.name())
               ? Timeouts.withUnit(Long.parseLong(settings.get(setting)))

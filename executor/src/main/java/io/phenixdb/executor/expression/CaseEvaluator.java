@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param results one more than there are conditions: the last is ELSE
  */
 public record CaseEvaluator(List<Evaluator> conditions, List<Evaluator> results, DataType type)
-    implements Evaluator {
+    implements ScalarEvaluator {
   public CaseEvaluator {
     conditions = List.copyOf(conditions);
     results = List.copyOf(results);

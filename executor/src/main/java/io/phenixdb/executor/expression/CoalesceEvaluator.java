@@ -4,9 +4,11 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** COALESCE: the first value that is not NULL; an operand is evaluated only where it is needed. */
-public record CoalesceEvaluator(List<Evaluator> operands, DataType type) implements Evaluator {
+public record CoalesceEvaluator(List<Evaluator> operands, DataType type)
+    implements ScalarEvaluator {
   public CoalesceEvaluator {
     operands = List.copyOf(operands);
   }
@@ -53,5 +55,14 @@ public record CoalesceEvaluator(List<Evaluator> operands, DataType type) impleme
       openCount = restCount;
     }
     return merge.result();
+  }
+
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    Object value = null;
+    for (int i = 0; i < operands.size() && value == null; i++) {
+      value = operands.get(i).value(context);
+    }
+    return value;
   }
 }

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The statement services that expression evaluators use. Confined to the statement's thread. */
 public interface EvaluationContext {
 
-  /** A parameter's value in the layout of its type: Long, Double, byte[], float[], Object[]. */
+  /**
+   * A parameter's value in the layout of its type: Long, Double, byte[], float[], Object[]. A
+   * routine may also pass an expanded array.
+   */
   @Nullable Object parameter(int index);
 
   /** When the statement began. */

@@ -101,6 +101,11 @@ public interface Evaluator {
     return BoxedValues.get(evaluate(ONE_ROW, context), 0);
   }
 
+  /** The value of a {@link #constant} evaluator as a column of one row. */
+  default ColumnVector single(EvaluationContext context) {
+    return evaluate(ONE_ROW, context);
+  }
+
   /** Whether all are {@link #constant}. It is asked at each evaluation, so it allocates nothing. */
   static boolean areConstant(List<Evaluator> evaluators) {
     for (int i = 0; i < evaluators.size(); i++) {

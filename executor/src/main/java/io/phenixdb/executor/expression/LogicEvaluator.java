@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * AND or OR in three-valued logic. An operand is evaluated only for the rows that the operands
@@ -16,7 +17,7 @@ import java.util.List;
  * @param operands BOOLEAN, at least two
  * @param and AND, else OR
  */
-public record LogicEvaluator(List<Evaluator> operands, boolean and) implements Evaluator {
+public record LogicEvaluator(List<Evaluator> operands, boolean and) implements ScalarEvaluator {
   public LogicEvaluator {
     operands = List.copyOf(operands);
   }
@@ -164,5 +165,18 @@ public record LogicEvaluator(List<Evaluator> operands, boolean and) implements E
       openCount = stillCount;
     }
     return new LongColumn(DataType.BOOLEAN, values, anyNull ? nulls : null, size);
+  }
+
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    Long result = and ? 1L : 0L;
+    for (int i = 0; i < operands.size(); i++) {
+      if (!(operands.get(i).value(context) instanceof Long truth)) {
+        result = null;
+      } else if ((truth == 0) == and) {
+        return truth;
+      }
+    }
+    return result;
   }
 }

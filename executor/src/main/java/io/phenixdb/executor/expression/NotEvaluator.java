@@ -4,9 +4,10 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import org.jspecify.annotations.Nullable;
 
 /** NOT in three-valued logic. */
-public record NotEvaluator(Evaluator operand) implements Evaluator {
+public record NotEvaluator(Evaluator operand) implements ScalarEvaluator {
   @Override
   public DataType type() {
     return DataType.BOOLEAN;
@@ -26,5 +27,10 @@ public record NotEvaluator(Evaluator operand) implements Evaluator {
       out[i] = 1 - values[i];
     }
     return new LongColumn(DataType.BOOLEAN, out, column.nulls(), out.length);
+  }
+
+  @Override
+  public @Nullable Object value(EvaluationContext context) {
+    return operand.value(context) instanceof Long truth ? (Object) (1 - truth) : null;
   }
 }

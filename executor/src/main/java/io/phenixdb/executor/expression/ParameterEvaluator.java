@@ -2,6 +2,7 @@ package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Columns;
+import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
@@ -11,7 +12,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A statement parameter. */
-public record ParameterEvaluator(int index, DataType type) implements Evaluator {
+public record ParameterEvaluator(int index, DataType type) implements ScalarEvaluator {
   @Override
   public boolean neverFails() {
     return true;
@@ -20,7 +21,7 @@ public record ParameterEvaluator(int index, DataType type) implements Evaluator 
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
-    Object value = context.parameter(index);
+    Object value = value(context);
     if (value instanceof Long number) {
       long[] values = new long[size];
       Arrays.fill(values, number);
@@ -43,6 +44,6 @@ public record ParameterEvaluator(int index, DataType type) implements Evaluator 
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    return context.parameter(index);
+    return ExpandedArray.flatten(context.parameter(index));
   }
 }

@@ -66,7 +66,7 @@ public final class RowCall implements Evaluator {
     for (int i = 0; i < columns.length; i++) {
       Evaluator argument = arguments.get(i);
       steps[i] = argument.constant() ? 0 : 1;
-      columns[i] = argument.evaluate(steps[i] == 0 ? ONE_ROW : input, context);
+      columns[i] = steps[i] == 0 ? argument.single(context) : argument.evaluate(input, context);
       nullable |= columns[i].mayHaveNulls();
       if (strict && columns[i].type().kind() == TypeKind.NULL) {
         return Columns.nulls(type, size);
@@ -79,7 +79,7 @@ public final class RowCall implements Evaluator {
       return all;
     }
     ColumnBuilder out =
-        type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE
+        size == 1 || type.layout() == Layout.LONG || type.layout() == Layout.DOUBLE
             ? new ColumnBuilder(type, size)
             : new ColumnBuilder(type);
     for (int row = 0; row < size; row++) {

@@ -81,6 +81,9 @@ public final class BoxedValues {
     if (size == 1 && value instanceof byte[] bytes) {
       return new BytesColumn(type, bytes, new int[] {0, bytes.length}, null, 1);
     }
+    if (size == 1 && value instanceof Long number) {
+      return new LongColumn(type, new long[] {number}, null, 1);
+    }
     ColumnBuilder builder = new ColumnBuilder(type);
     for (int i = 0; i < size; i++) {
       append(builder, value);

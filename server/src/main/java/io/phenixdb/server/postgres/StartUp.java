@@ -47,7 +47,6 @@ final class StartUp {
    * and types have the names that they look for.
    */
   static void configure(Session session, ClientSession served, Opening.Session opening) {
-
     served.configure("catalog_names", "postgresql");
     session.setClientDialect(Dialect.POSTGRESQL);
     opening

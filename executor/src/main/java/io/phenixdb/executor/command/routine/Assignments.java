@@ -10,12 +10,10 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Declares variables and gives them values. Confined to one call. */
 final class Assignments {
@@ -36,7 +34,6 @@ final class Assignments {
   }
 
   private Variable variable(Block.Variable declared, Scope scope) {
-
     Variable variable =
         switch (type(declared.type(), scope)) {
           case DeclaredType.Scalar scalar -> new Variable.Scalar(declared.name(), scalar, null);
@@ -110,11 +107,7 @@ final class Assignments {
           SqlState.ARRAY_ELEMENT_ERROR,
           "subscript " + subscript + " is not between 1 and " + MAX_SUBSCRIPT);
     }
-    @Nullable Object[] old =
-        array.get().boxed() instanceof Object[] elements ? elements : new Object[0];
-    @Nullable Object[] changed = Arrays.copyOf(old, Math.max(old.length, (int) subscript));
-    changed[(int) subscript - 1] = value.as(component, statements.context());
-    array.set(changed);
+    array.setElement((int) subscript - 1, value.as(component, statements.context()));
   }
 
   /** Gives a row to one variable that is a row, or its values to several variables. */

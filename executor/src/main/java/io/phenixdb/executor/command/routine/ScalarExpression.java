@@ -3,69 +3,79 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expression that only computes with variables, bound to those of one scope. It is evaluated
- * without running a statement. Confined to one call.
+ * An expression that only computes with variables. It is evaluated without running a statement.
+ * Confined to one call.
  */
-record ScalarExpression(
-    Evaluator evaluator,
-    DataType type,
-    Scope scope,
-    List<EmbeddedPlan.Binding> bindings,
-    List<Variable.Scalar> variables,
-    ExecutionContext context) {
+final class ScalarExpression {
+  private final Evaluator evaluator;
+  private final DataType type;
+  private final List<EmbeddedPlan.Binding> bindings;
+  private final Variable.Scalar[] variables;
+  private final ExecutionContext context;
+  private @Nullable Scope scope;
+
+  private ScalarExpression(
+      Evaluator evaluator, RoutineCache.Prepared prepared, ExecutionContext context) {
+    this.evaluator = evaluator;
+    this.type = prepared.type().fields().getFirst().type();
+    this.bindings = prepared.plan().bindings();
+    this.variables = new Variable.Scalar[bindings.size()];
+    this.context = context.with(new @Nullable Object[variables.length]);
+  }
 
   /** Null if the statement is anything else. */
   static @Nullable ScalarExpression of(
-      RoutineCache.Prepared prepared, Scope scope, Supplier<ExecutionContext> context) {
+      RoutineCache.Prepared prepared, Supplier<ExecutionContext> context) {
     if (prepared.readsTables()
         || prepared.callsRoutine()
         || !(prepared.query() instanceof CompiledPlan query)
         || !(query.onlyValue() instanceof Evaluator evaluator)) {
       return null;
     }
-    List<DataType> wanted = prepared.plan().statement().parameters();
-    List<Variable.Scalar> variables = new ArrayList<>();
+    Iterator<DataType> wanted = prepared.plan().statement().parameters().iterator();
     for (EmbeddedPlan.Binding binding : prepared.plan().bindings()) {
-      if (variables.size() >= wanted.size()
-          || !(scope.find(binding.names()) instanceof Variable.Scalar variable)
-          || !variable.type().equals(binding.type())
-          || !variable.type().type().equals(wanted.get(variables.size()))) {
+      if (!wanted.hasNext()
+          || !(binding.type() instanceof DeclaredType.Scalar scalar)
+          || !scalar.type().equals(wanted.next())) {
         return null;
       }
-      variables.add(variable);
     }
-    return new ScalarExpression(
-        evaluator,
-        prepared.type().fields().getFirst().type(),
-        scope,
-        prepared.plan().bindings(),
-        variables,
-        context.get().with(new @Nullable Object[variables.size()]));
+    return new ScalarExpression(evaluator, prepared, context.get());
   }
 
-  /** Whether its names mean the same variables. A record gets new fields when its type changes. */
-  @SuppressWarnings("ReferenceEquality")
-  boolean isValidIn(Scope current) {
-    for (int i = 0; i < variables.size() && current == scope; i++) {
-      List<String> names = bindings.get(i).names();
-      if (names.size() > 1 && scope.find(names) != variables.get(i)) {
-        return false;
+  /**
+   * Finds its variables in a scope; false if they do not have the types that it was planned for.
+   */
+  boolean bindTo(Scope current) {
+    boolean same = current == scope;
+    scope = null;
+    for (int i = 0; i < variables.length; i++) {
+      EmbeddedPlan.Binding binding = bindings.get(i);
+      // A record gets new fields when its type changes.
+      if (!same || binding.names().size() > 1) {
+        if (!(current.find(binding.names()) instanceof Variable.Scalar variable)
+            || (variable != variables[i] && !variable.type().equals(binding.type()))) {
+          return false;
+        }
+        variables[i] = variable;
       }
     }
-    return current == scope;
+    scope = current;
+    return true;
   }
 
   Value evaluate() {
-    for (int i = 0; i < variables.size(); i++) {
-      context.setParameter(i, variables.get(i).boxed());
+    for (int i = 0; i < variables.length; i++) {
+      context.setParameter(i, variables[i].asParameter());
     }
     return new Value(type, evaluator.value(context));
   }

@@ -141,10 +141,10 @@ final class Statements {
   /** The value of an expression. */
   Value value(Sql expression, Scope scope) {
     ScalarExpression simple = expressions.get(expression);
-    if (simple == null || !simple.isValidIn(scope)) {
+    if (simple == null || !simple.bindTo(scope)) {
       RoutineCache.Prepared known = cache.find(frame, expression, frame.planning(host));
-      simple = known == null ? null : ScalarExpression.of(known, scope, this::context);
-      if (simple == null) {
+      simple = known == null ? null : ScalarExpression.of(known, this::context);
+      if (simple == null || !simple.bindTo(scope)) {
         return queriedValue(expression, scope);
       }
       expressions.put(expression, simple);

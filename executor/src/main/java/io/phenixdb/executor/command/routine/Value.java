@@ -36,7 +36,9 @@ record Value(DataType type, @Nullable Object boxed) {
    * The same in another type, as an assignment converts it: by a cast, or else through its text.
    */
   @Nullable Object as(DataType wanted, ExecutionContext context) {
-    if (boxed == null || type.equals(wanted)) {
+    if (boxed == null
+        || type.equals(wanted)
+        || (type.kind() == TypeKind.INTEGER && wanted.kind() == TypeKind.BIGINT)) {
       return boxed;
     }
     try {

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
@@ -63,11 +64,11 @@ sealed interface Variable {
     }
 
     Value get() {
-      return new Value(type.type(), value);
+      return new Value(type.type(), ExpandedArray.flatten(value));
     }
 
-    /** Its value in the layout of its type. */
-    @Nullable Object boxed() {
+    /** Its value for a parameter of an expression: an array may be expanded. */
+    @Nullable Object asParameter() {
       return value;
     }
 
@@ -86,6 +87,17 @@ sealed interface Variable {
     void assign(Value other, ExecutionContext context) {
       set(other.as(type.type(), context));
       assignedNull |= value == null && context.dialect().isPostgres();
+    }
+
+    /** Assigns an element of an array, at an index from 0. */
+    void setElement(int index, @Nullable Object element) {
+      ExpandedArray array =
+          value instanceof ExpandedArray own
+              ? own
+              : new ExpandedArray(value instanceof Object[] old ? old : new Object[0]);
+      array.set(index, element);
+      // A domain may refuse the array, and then the old one stays.
+      set(constraints == UNCONSTRAINED ? array : ExpandedArray.flatten(array));
     }
 
     /** Takes a value in the layout of its type. */
@@ -164,7 +176,7 @@ sealed interface Variable {
     }
 
     Row get() {
-      @Nullable Object[] values = fields.stream().map(field -> field.value).toArray();
+      @Nullable Object[] values = fields.stream().map(field -> field.get().boxed()).toArray();
       boolean isNull =
           absent && fields.stream().allMatch(field -> field.value == null && !field.assignedNull);
       return new Row(type, isNull ? null : values);

@@ -32,7 +32,6 @@ final class PostgresRules {
     if (session.option(SettingDefinition.DATE_STYLE).equals(DateStyle.DEFAULT.toString())) {
       initial.set(SettingDefinition.DATE_STYLE, "ISO, MDY");
     }
-
     initial.set(SettingDefinition.SEARCH_PATH, "\"$user\", public");
   }
 

@@ -4,12 +4,12 @@ import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.ParameterEvaluator;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record BoxedArrayCall(
     Evaluator call,
-    Evaluator array,
+    ParameterEvaluator array,
     Evaluator operand,
-    BiFunction<@Nullable Object[], Object, @Nullable Object> boxed)
+    BiFunction<List<@Nullable Object>, Object, @Nullable Object> boxed)
     implements Evaluator {
 
   /** The call itself, unless it reads a parameter with a function that has a boxed form. */
@@ -45,8 +45,8 @@ public record BoxedArrayCall(
               array,
               operand,
               (values, at) ->
-                  at instanceof Long i && i >= 1 && i <= values.length
-                      ? values[i.intValue() - 1]
+                  at instanceof Long i && i >= 1 && i <= values.size()
+                      ? values.get(i.intValue() - 1)
                       : null);
       case ARRAY_LENGTH ->
           new BoxedArrayCall(
@@ -54,7 +54,7 @@ public record BoxedArrayCall(
               array,
               operand,
               (values, dimension) ->
-                  dimension.equals(1L) && values.length > 0 ? (Object) (long) values.length : null);
+                  dimension.equals(1L) && !values.isEmpty() ? (Object) (long) values.size() : null);
       case ARRAY_APPEND ->
           operand.type().equals(element)
               ? new BoxedArrayCall(call, array, operand, BoxedArrayCall::appended)
@@ -63,9 +63,9 @@ public record BoxedArrayCall(
     };
   }
 
-  private static Object appended(@Nullable Object[] values, Object last) {
-    @Nullable Object[] longer = Arrays.copyOf(values, values.length + 1, Object[].class);
-    longer[values.length] = last;
+  private static Object appended(List<@Nullable Object> values, Object last) {
+    @Nullable Object[] longer = values.toArray(new Object[values.size() + 1]);
+    longer[values.size()] = last;
     return longer;
   }
 
@@ -88,7 +88,8 @@ public record BoxedArrayCall(
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    return array.value(context) instanceof Object[] values
+    List<@Nullable Object> values = ExpandedArray.elementsOf(context.parameter(array.index()));
+    return values != null
             && operand.value(context) instanceof Object other
             && boxed.apply(values, other) instanceof Object result
         ? result

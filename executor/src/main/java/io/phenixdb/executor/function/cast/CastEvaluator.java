@@ -19,6 +19,7 @@ public final class CastEvaluator implements Evaluator {
   private final DataType type;
   private final boolean safe;
   private final boolean retype;
+  private final boolean constant;
 
   /** Whether each value is the same long in both types. */
   private final boolean keepsLong;
@@ -33,6 +34,7 @@ public final class CastEvaluator implements Evaluator {
     this.operand = operand;
     this.type = type;
     this.safe = safe;
+    this.constant = operand.constant();
     this.retype = Conversion.sameValues(operand.type(), type);
     this.keepsLong =
         retype
@@ -52,18 +54,18 @@ public final class CastEvaluator implements Evaluator {
 
   @Override
   public boolean constant() {
-    return operand.constant();
+    return constant;
   }
 
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     int size = input.size();
-    if (operand.constant() && size != 1) {
+    if (constant && size != 1) {
       return size == 0
           ? Columns.nulls(type, 0)
           : Columns.broadcast(evaluate(ONE_ROW, context), size);
     }
-    ColumnVector column = operand.evaluate(input, context);
+    ColumnVector column = constant ? operand.single(context) : operand.evaluate(input, context);
     // A column's values may be CHAR where its expression is not; their blanks are no text.
     boolean filled = column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR;
     if (retype && !filled) {
@@ -75,7 +77,7 @@ public final class CastEvaluator implements Evaluator {
       return fast;
     }
     Conversion conversion = Conversion.of(column, type, context);
-    ColumnBuilder out = new ColumnBuilder(type);
+    ColumnBuilder out = new ColumnBuilder(type, size);
     for (int row = 0; row < size; row++) {
       if (column.isNull(row)) {
         out.appendNull();

@@ -11,6 +11,7 @@ import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.Objects;
@@ -157,6 +158,9 @@ interface Conversion {
         byte[] fitted = CastText.fitText(text.string(row), to, false);
         out.appendBytes(fitted, 0, fitted.length);
       };
+    }
+    if (to.equals(DataType.VARCHAR) && NumericCasts.isInteger(column.type().kind())) {
+      return (row, out) -> out.appendString(Long.toString(((LongColumn) column).get(row)));
     }
     return (row, out) ->
         BoxedValues.append(out, CastText.parse(text(column, row, to, context), to, context.zone()));

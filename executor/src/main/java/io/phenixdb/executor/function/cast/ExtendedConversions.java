@@ -6,11 +6,15 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.NumericCodec;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.executor.value.codec.TypeCodec;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.RowType;
+import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +50,10 @@ final class ExtendedConversions {
 
   static Conversion of(ColumnVector column, DataType to, EvaluationContext context) {
     DataType from = column.type();
+    if (to.is(ExtendedKind.NUMERIC) && NumericCasts.isInteger(from.kind())) {
+      return (row, out) ->
+          NumericCodec.append(out, BigDecimal.valueOf(((LongColumn) column).get(row)));
+    }
     UnaryOperator<Object> conversion =
         from.row() != null && to.row() != null
             ? ofFields(from, to, context)

@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.number;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.ScalarEvaluator;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.storage.column.batch.Batch;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record IntegerArithmetic(
     ArithmeticOperation operation, Evaluator left, Evaluator right, DataType type)
-    implements Evaluator {
+    implements ScalarEvaluator {
 
   @Override
   public boolean constant() {

@@ -126,7 +126,11 @@ final class Ordering {
     if (readsColumn(skipped) || readsColumn(limit)) {
       rel =
           numberedBetween(
-              rel, query.keys(), skipped, limit, Objects.requireNonNullElse(fetch, offset));
+              rel,
+              query.keys(),
+              skipped,
+              limit,
+              Objects.requireNonNull(fetch == null ? offset : fetch));
       skipped = null;
       limit = null;
     }

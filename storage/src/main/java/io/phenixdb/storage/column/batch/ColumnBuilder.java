@@ -21,27 +21,33 @@ public final class ColumnBuilder {
   /** Vectors may be long: there is room for one at first. */
   private static final int MIN_ROWS_OF_VECTORS = 1;
 
+  private static final long[] NO_LONGS = {};
+  private static final double[] NO_DOUBLES = {};
+  private static final float[] NO_FLOATS = {};
+  private static final byte[] NO_BYTES = {};
+  private static final int[] NO_OFFSETS = {};
+
   private final DataType type;
   private final Layout layout;
-  private long[] longs = {};
-  private double[] doubles = {};
-  private float[] floats = {};
-  private byte[] bytes = {};
-  private int[] offsets = {};
+  private long[] longs = NO_LONGS;
+  private double[] doubles = NO_DOUBLES;
+  private float[] floats = NO_FLOATS;
+  private byte[] bytes = NO_BYTES;
+  private int[] offsets = NO_OFFSETS;
   private @Nullable ColumnBuilder elements;
   private long @Nullable [] nulls;
   private int size;
 
   /** An empty column of the type. */
   public ColumnBuilder(DataType type) {
-    this(type, MIN_ROWS_OF_VECTORS);
+    this(type, type.layout() == Layout.VECTOR ? MIN_ROWS_OF_VECTORS : MIN_ROWS);
   }
 
   /** An empty column of the type with room for so many rows at first. */
   public ColumnBuilder(DataType type, int rows) {
     this.type = type;
     this.layout = type.layout();
-    reset(Math.max(MIN_ROWS, rows));
+    reset(Math.max(1, rows));
     if (layout == Layout.VECTOR && rows > MIN_ROWS_OF_VECTORS) {
       floats = new float[Math.multiplyExact(rows, type.precision())];
     }
@@ -55,7 +61,7 @@ public final class ColumnBuilder {
       case DOUBLE -> doubles = new double[rows];
       case VECTOR -> floats = new float[type.precision()];
       case BYTES -> {
-        bytes = new byte[4 * rows];
+        bytes = rows == 1 ? NO_BYTES : new byte[4 * rows];
         offsets = new int[rows + 1];
       }
       case ARRAY -> {

@@ -72,7 +72,6 @@ public record RowTypeUsers(DdlScope scope, TableDefinition table) {
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     stages.add(_ -> DdlScope.changed(statement.title(), detached));
     stages.add(alter);
-
     stages.addAll(stored.conversions());
     return scope.inStages(statement.title(), stages);
   }

@@ -1,0 +1,47 @@
+package io.phenixdb.executor.value;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An array whose elements are assigned one by one, each in constant time. It belongs to one
+ * variable of a routine, and may be the parameter of an expression.
+ */
+public final class ExpandedArray {
+  private final List<@Nullable Object> elements;
+  private @Nullable Object @Nullable [] snapshot;
+
+  public ExpandedArray(@Nullable Object[] initial) {
+    elements = new ArrayList<>(Arrays.asList(initial));
+  }
+
+  /** A value in the layout of its type, which later assignments do not change. */
+  public static @Nullable Object flatten(@Nullable Object value) {
+    if (!(value instanceof ExpandedArray array)) {
+      return value;
+    }
+    if (array.snapshot == null) {
+      array.snapshot = array.elements.toArray();
+    }
+    return array.snapshot;
+  }
+
+  /** The elements of an array in either form, without a copy; null for NULL. */
+  public static @Nullable List<@Nullable Object> elementsOf(@Nullable Object value) {
+    if (value instanceof ExpandedArray array) {
+      return array.elements;
+    }
+    return value == null ? null : Arrays.<@Nullable Object>asList((Object[]) value);
+  }
+
+  /** Assigns the element at an index from 0, and fills a gap before it with NULLs. */
+  public void set(int index, @Nullable Object element) {
+    while (elements.size() <= index) {
+      elements.add(null);
+    }
+    elements.set(index, element);
+    snapshot = null;
+  }
+}
