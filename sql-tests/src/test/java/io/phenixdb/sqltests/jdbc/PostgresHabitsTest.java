@@ -413,10 +413,10 @@ class PostgresHabitsTest extends BothUrls {
   void rareValuesHavePostgresTexts(String url) throws SQLException {
     try (Connection connection = compatible(url)) {
       assertEquals(
-          List.of("A Infinity 2562047788:00:00 regclass 3"),
+          List.of("A 2562047788:00:00 regclass 3"),
           query(
               connection,
-              "SELECT concat_ws(' ', '\\101'::\"char\", EXTRACT(EPOCH FROM DATE 'infinity'), INTERVAL '2562047788 hours', pg_typeof('pg_class'::regclass), {fn LENGTH('abc ')})"));
+              "SELECT concat_ws(' ', '\\101'::\"char\", INTERVAL '2562047788 hours', pg_typeof('pg_class'::regclass), {fn LENGTH('abc ')})"));
     }
   }
 

@@ -8,7 +8,6 @@ import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.DatetimeField;
-import io.phenixdb.planner.lowering.ConstantFolder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -83,8 +82,7 @@ final class DatetimeForms {
       type =
           call.name().equals("DATE_PART")
               ? DataType.DOUBLE
-              : (field.scale() == 0 || call.type(1).kind() == TypeKind.DATE)
-                      && !allowsInfinity(field, call.get(1))
+              : field.scale() == 0 || call.type(1).kind() == TypeKind.DATE
                   ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
                   : DataType.NUMERIC;
     }
@@ -321,16 +319,5 @@ final class DatetimeForms {
     return functions
         .coercion()
         .convert(interval, IntervalTypes.of(make, given.test(2, 4), given.test(4, 7) || !dayTime));
-  }
-
-  /**
-   * Whether a field may be infinite. The year of a column may not: a NUMERIC is slow to group by.
-   */
-  private static boolean allowsInfinity(DatetimeField field, RexNode value) {
-    return switch (field) {
-      case DECADE, CENTURY, MILLENNIUM, ISOYEAR, JULIAN, EPOCH -> true;
-      case YEAR -> ConstantFolder.isValue(value);
-      default -> false;
-    };
   }
 }
