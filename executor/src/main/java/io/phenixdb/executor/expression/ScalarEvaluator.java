@@ -13,4 +13,14 @@ public interface ScalarEvaluator extends Evaluator {
   default ColumnVector single(EvaluationContext context) {
     return BoxedValues.repeat(type(), value(context), 1);
   }
+
+  /** The value of an operand. Half of them are leaves, which need no interface call. */
+  static @Nullable Object valueOf(Evaluator operand, EvaluationContext context) {
+    if (operand instanceof ParameterEvaluator parameter) {
+      return parameter.value(context);
+    }
+    return operand instanceof ConstantEvaluator constant
+        ? constant.value(context)
+        : operand.value(context);
+  }
 }

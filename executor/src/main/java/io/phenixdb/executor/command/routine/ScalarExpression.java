@@ -21,6 +21,10 @@ final class ScalarExpression {
   private final List<EmbeddedPlan.Binding> bindings;
   private final Variable.Scalar[] variables;
   private final ExecutionContext context;
+
+  /** A record gets new fields when its type changes, so they are looked up each time. */
+  private final boolean readsFields;
+
   private @Nullable Scope scope;
 
   private ScalarExpression(
@@ -28,6 +32,7 @@ final class ScalarExpression {
     this.evaluator = evaluator;
     this.type = prepared.type().fields().getFirst().type();
     this.bindings = prepared.plan().bindings();
+    this.readsFields = bindings.stream().anyMatch(binding -> binding.names().size() > 1);
     this.variables = new Variable.Scalar[bindings.size()];
     this.context = context.with(new @Nullable Object[variables.length]);
   }
@@ -56,18 +61,18 @@ final class ScalarExpression {
    * Finds its variables in a scope; false if they do not have the types that it was planned for.
    */
   boolean bindTo(Scope current) {
-    boolean same = current == scope;
+    return (current == scope && !readsFields) || findVariables(current);
+  }
+
+  private boolean findVariables(Scope current) {
     scope = null;
     for (int i = 0; i < variables.length; i++) {
       EmbeddedPlan.Binding binding = bindings.get(i);
-      // A record gets new fields when its type changes.
-      if (!same || binding.names().size() > 1) {
-        if (!(current.find(binding.names()) instanceof Variable.Scalar variable)
-            || (variable != variables[i] && !variable.type().equals(binding.type()))) {
-          return false;
-        }
-        variables[i] = variable;
+      if (!(current.find(binding.names()) instanceof Variable.Scalar variable)
+          || (variable != variables[i] && !variable.type().equals(binding.type()))) {
+        return false;
       }
+      variables[i] = variable;
     }
     scope = current;
     return true;

@@ -61,9 +61,11 @@ final class Scope implements Variables, AutoCloseable {
 
   /** The variable or field that a name means, or null. */
   @Nullable Variable find(List<String> names) {
+    String first = names.get(0);
+    boolean qualified = names.size() > 1;
     for (Scope scope = this; scope != null; scope = scope.outer) {
-      Variable found = scope.own(names);
-      if (found == null && names.size() > 1 && names.getFirst().equals(scope.label)) {
+      Variable found = qualified ? scope.own(names) : scope.variables.get(first);
+      if (found == null && qualified && first.equals(scope.label)) {
         found = scope.own(names.subList(1, names.size()));
       }
       if (found != null) {

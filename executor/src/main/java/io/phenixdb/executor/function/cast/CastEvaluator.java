@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.cast;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.ScalarEvaluator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.storage.column.batch.Batch;
@@ -104,6 +105,6 @@ public final class CastEvaluator implements Evaluator {
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    return keepsLong ? operand.value(context) : Evaluator.super.value(context);
+    return keepsLong ? ScalarEvaluator.valueOf(operand, context) : Evaluator.super.value(context);
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.comparison;
 import io.phenixdb.executor.expression.ColumnEvaluator;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.expression.ScalarEvaluator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.codec.ValueOrder;
 import io.phenixdb.storage.column.batch.Batch;
@@ -46,12 +47,15 @@ public final class CompareEvaluator implements Evaluator {
   private final Evaluator left;
   private final Evaluator right;
   private final ValueOrder order;
+  private final boolean comparesLongs;
 
   /** A comparison of operands that have one layout and scale. */
   public CompareEvaluator(Operator operator, Evaluator left, Evaluator right) {
     this.operator = operator;
     this.left = left;
     this.right = right;
+    this.comparesLongs =
+        left.type().layout() == Layout.LONG && right.type().layout() == Layout.LONG;
     boolean untyped = left.type().kind() == TypeKind.NULL;
     this.order = ValueOrder.of(untyped ? right.type() : left.type());
   }
@@ -89,11 +93,11 @@ public final class CompareEvaluator implements Evaluator {
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    if (left.type().layout() != Layout.LONG || right.type().layout() != Layout.LONG) {
+    if (!comparesLongs) {
       return Evaluator.super.value(context);
     }
-    Object first = left.value(context);
-    return right.value(context) instanceof Long b && first instanceof Long a
+    Object first = ScalarEvaluator.valueOf(left, context);
+    return ScalarEvaluator.valueOf(right, context) instanceof Long b && first instanceof Long a
         ? (Object) (operator.holds(a.compareTo(b)) ? 1L : 0L)
         : null;
   }

@@ -57,8 +57,9 @@ public record IntegerArithmetic(
 
   @Override
   public @Nullable Object value(EvaluationContext context) {
-    Object first = left.value(context);
-    if (!(right.value(context) instanceof Long b) || !(first instanceof Long a)) {
+    Object first = ScalarEvaluator.valueOf(left, context);
+    if (!(ScalarEvaluator.valueOf(right, context) instanceof Long b)
+        || !(first instanceof Long a)) {
       return null;
     }
     if (b == 0
