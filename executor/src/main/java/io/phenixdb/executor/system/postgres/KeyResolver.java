@@ -76,7 +76,10 @@ record KeyResolver(CatalogObjects objects, SchemaNames schemas) {
       case SCHEMA -> schemasOf(keys).flatMap(directory::inSchema);
       case SCHEMA_NAME -> Stream.empty();
       case TYPE_KIND ->
-          ((ScanKeys.Names) keys).contains("c") ? null : catalog.types().values().stream();
+          // A relation has a composite type, and an array type, which counts as a base type.
+          Stream.of("c", "b").anyMatch(((ScanKeys.Names) keys)::contains)
+              ? null
+              : catalog.types().values().stream();
     };
   }
 
