@@ -42,8 +42,10 @@ import org.jspecify.annotations.Nullable;
  * checks.
  */
 final class Failover {
-  /** The interval of {@link #check}. */
-  static final long PAUSE_MILLIS = 40;
+  /** The interval of {@link #check} while a leader is suspected. */
+  static final Duration PAUSE = Duration.ofMillis(40);
+
+  private static final long MAX_PAUSE_MILLIS = 1_000;
 
   private static final Duration BALLOT_TIMEOUT = Duration.ofMillis(300);
   private static final int CONNECT_MILLIS = 100;
@@ -93,14 +95,23 @@ final class Failover {
       return source.membership().options().electionMillis();
     }
 
-    boolean hearsNothing() {
-      return division
+    /** For how long the leader may go on sending nothing. */
+    long patienceMillis() {
+      return electionMillis()
+          - division
               .getInfo()
               .getRoleInfoProto()
               .getFollowerInfo()
               .getLeaderInfo()
-              .getLastRpcElapsedTimeMs()
-          > electionMillis();
+              .getLastRpcElapsedTimeMs();
+    }
+
+    boolean hearsNothing() {
+      return patienceMillis() < 0;
+    }
+
+    boolean isConnected() {
+      return connection(leader) instanceof PeerClient client && client.isConnected();
     }
 
     @Nullable Ballot ballot() {
@@ -121,8 +132,8 @@ final class Failover {
     }
   }
 
-  /** Checks the leaders of some replicas. */
-  void check(Collection<NodeSource> replicas) {
+  /** Checks the leaders of some replicas. Returns the pause, which a lost connection must end. */
+  Duration check(Collection<NodeSource> replicas) {
     Map<Node, List<Follower>> byLeader =
         replicas.stream()
             .flatMap(source -> Follower.of(source).stream())
@@ -130,13 +141,22 @@ final class Failover {
     failed.stream().filter(node -> !byLeader.containsKey(node)).map(Node::id).forEach(onDeposed);
     Set<Node> before = Set.copyOf(failed);
     failed.clear();
-    byLeader.forEach((leader, followers) -> {
-      if (before.contains(leader) && followers.stream().allMatch(Follower::hearsNothing)
-          || hasFailed(followers)) {
-        failed.add(leader);
+    long pauseMillis = MAX_PAUSE_MILLIS;
+    for (List<Follower> followers : byLeader.values()) {
+      Follower any = followers.getFirst();
+      long patience =
+          any.isConnected()
+              ? followers.stream().mapToLong(Follower::patienceMillis).min().orElseThrow()
+              : -1;
+      pauseMillis = Math.min(pauseMillis, patience);
+      if (patience < 0
+          && (before.contains(any.leader) && followers.stream().allMatch(Follower::hearsNothing)
+              || hasFailed(followers))) {
+        failed.add(any.leader);
         followers.forEach(Failover::campaign);
       }
-    });
+    }
+    return Duration.ofMillis(Math.max(pauseMillis, PAUSE.toMillis()));
   }
 
   /** The encoded ballot of a replica; empty while it has a leader. */

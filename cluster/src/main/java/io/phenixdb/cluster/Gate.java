@@ -1,14 +1,18 @@
 package io.phenixdb.cluster;
 
+import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -23,9 +27,13 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * that it lacks entries for this node. Thread-safe.
  */
 final class Gate implements ServerInterceptor {
+  private static final String NOT_READY = "the log is not ready";
   private static final String LOG = RaftServerProtocolServiceGrpc.SERVICE_NAME;
 
   private final Map<ByteString, LongConsumer> open = new ConcurrentHashMap<>();
+
+  /** By group, the last entries that came on a shared stream. */
+  private final Map<ByteString, CompletableFuture<Void>> writing = new ConcurrentHashMap<>();
 
   /**
    * Lets the requests of a group through from now on.
@@ -38,6 +46,7 @@ final class Gate implements ServerInterceptor {
 
   void close(RaftGroupId group) {
     open.remove(group.toByteString());
+    writing.remove(group.toByteString());
   }
 
   @Override
@@ -75,6 +84,34 @@ final class Gate implements ServerInterceptor {
     };
   }
 
+  /** Passes on a request of a shared stream. */
+  CompletableFuture<AppendEntriesReplyProto> append(
+      AppendEntriesRequestProto request, RaftServer server) {
+    if (!admits(request)) {
+      return CompletableFuture.failedFuture(new IOException(NOT_READY));
+    }
+    CompletableFuture<Void> synced = new CompletableFuture<>();
+    if (request.getEntriesCount() > 0) {
+      writing.put(request.getServerRequest().getRaftGroupId().getId(), synced);
+    }
+    try {
+      return server.appendEntriesAsync(request).whenComplete((_, _) -> synced.complete(null));
+    } catch (IOException e) {
+      synced.complete(null);
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * A leader repeats the entries of a stream that has ended. Ratis would acknowledge them unsynced.
+   */
+  private boolean mayRepeatUnsynced(Object message, ByteString group) {
+    return message instanceof AppendEntriesRequestProto request
+        && request.getEntriesCount() > 0
+        && writing.get(group) instanceof CompletableFuture<Void> synced
+        && !synced.isDone();
+  }
+
   private boolean admits(Object message) {
     RaftRpcRequestProto request =
         switch (message) {
@@ -90,10 +127,10 @@ final class Gate implements ServerInterceptor {
     if (notices != null && message instanceof InstallSnapshotRequestProto notice) {
       notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());
     }
-    return notices != null;
+    return notices != null && !mayRepeatUnsynced(message, request.getRaftGroupId().getId());
   }
 
   private static void refuse(ServerCall<?, ?> call) {
-    call.close(Status.UNAVAILABLE.withDescription("the log is not open"), new Metadata());
+    call.close(Status.UNAVAILABLE.withDescription(NOT_READY), new Metadata());
   }
 }

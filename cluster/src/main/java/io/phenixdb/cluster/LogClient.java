@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -123,22 +124,26 @@ final class LogClient {
     }
   }
 
-  CompletableFuture<RaftClientReply> ask(Message message, RaftClientRequest.Type type) {
-    RaftClientRequest request =
-        RaftClientRequest.newBuilder()
-            .setClientId(client)
-            .setServerId(self)
-            .setGroupId(group)
-            .setCallId(calls.incrementAndGet())
-            .setMessage(message)
-            .setType(type)
-            .build();
+  /** Appends an entry on the caller's thread. It completes with the {@link #refusal}. */
+  CompletableFuture<@Nullable Throwable> write(Message entry) {
     try {
-      requireOpen();
-      return server.raft().submitClientRequestAsync(request);
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(e);
+      return ((RaftClientAsynchronousProtocol) division())
+          .submitClientRequestAsync(request(entry, RaftClientRequest.writeRequestType()))
+          .handle(LogClient::refusal);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.completedFuture(e);
     }
+  }
+
+  private RaftClientRequest request(Message message, RaftClientRequest.Type type) {
+    return RaftClientRequest.newBuilder()
+        .setClientId(client)
+        .setServerId(self)
+        .setGroupId(group)
+        .setCallId(calls.incrementAndGet())
+        .setMessage(message)
+        .setType(type)
+        .build();
   }
 
   /** The latest term that this node knows. After a copy that is the term of the copied entries. */
@@ -177,7 +182,9 @@ final class LogClient {
   private CompletableFuture<Boolean> readOnce() {
     try {
       long term = term();
-      return ask(Message.EMPTY, RaftClientRequest.readRequestType())
+      return server
+          .raft()
+          .submitClientRequestAsync(request(Message.EMPTY, RaftClientRequest.readRequestType()))
           .thenCompose(reply ->
               reply.isSuccess() ? confirm(term) : CompletableFuture.completedFuture(false));
     } catch (IOException e) {

@@ -50,7 +50,7 @@ record NodeList(List<Node> nodes, List<Node> replicas) {
     return peers.stream().map(peer -> node(peer.getId().toString(), peer.getAddress())).toList();
   }
 
-  private static Node node(String id, String address) {
+  static Node node(String id, String address) {
     return ClusterOptions.parse(id + "=" + address).getFirst();
   }
 

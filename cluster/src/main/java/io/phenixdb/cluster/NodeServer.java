@@ -1,5 +1,9 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.transport.AppendReceiver;
+import io.phenixdb.cluster.transport.Replicator;
+import io.phenixdb.cluster.transport.SharedStreams;
+import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
@@ -10,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -18,6 +23,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.security.TlsConf;
 import org.apache.ratis.server.RaftServer;
@@ -51,6 +57,7 @@ final class NodeServer implements AutoCloseable {
   private final NodeService service;
   private final PeerConnections peers;
   private final Gate gate = new Gate();
+  private final Replicator replicator;
   private final RaftServer server;
   private volatile @Nullable RaftStateMachine machine;
 
@@ -61,7 +68,11 @@ final class NodeServer implements AutoCloseable {
     this.tls = tls;
     this.peers = new PeerConnections(tls);
     this.service = new NodeService(options.directory(), options.nodeId());
+    this.replicator =
+        new Replicator(this::callForAppends, Duration.ofMillis(options.electionMillis() / 2));
+    RaftProperties properties = properties(options);
     Parameters parameters = new Parameters();
+    SharedStreams.install(replicator, properties, parameters);
     GrpcTlsConfig security = tls;
     if (security != null) {
       GrpcConfigKeys.TLS.setConf(parameters, security);
@@ -74,17 +85,30 @@ final class NodeServer implements AutoCloseable {
                 // A forwarded session of a node that has vanished must not keep its locks.
                 .keepAliveTime(SILENCE.getDuration(), SILENCE.getUnit())
                 .keepAliveTimeout(SILENCE.getDuration(), SILENCE.getUnit())
-                .addService(service.definition())
+                .addService(
+                    service.definition(channel ->
+                        new AppendReceiver(channel, request -> gate.append(request, raft()))))
                 .callExecutor(new CallExecutors())
                 .intercept(gate));
     this.server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(options.nodeId()))
-            .setProperties(properties(options))
+            .setProperties(properties)
             .setParameters(parameters)
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setStateMachineRegistry(group -> machineOf())
             .build();
+  }
+
+  private @Nullable NodeChannel callForAppends(RaftPeer node, NodeChannel.Receiver receiver) {
+    PeerClient connection = peers.to(NodeList.node(node.getId().toString(), node.getAddress()));
+    if (connection == null) {
+      return null;
+    }
+    StreamChannel channel = new StreamChannel(() -> true);
+    channel.receiveWith(receiver);
+    connection.connect(channel, NodeService.APPEND);
+    return channel;
   }
 
   private static final class CallExecutors implements ServerCallExecutorSupplier {
@@ -126,6 +150,7 @@ final class NodeServer implements AutoCloseable {
     NodeServer started = null;
     try {
       started = new NodeServer(options, tls, machine);
+      started.replicator.start();
       started.server.start();
       return started;
     } catch (IOException | RuntimeException e) {
@@ -182,6 +207,8 @@ final class NodeServer implements AutoCloseable {
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(
         properties, "1ms,10, " + millis / 10 + "ms," + Integer.MAX_VALUE / 2);
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MOST_AT_ONCE);
+    // Else a follower acknowledges all entries of a request whose first one it is already writing.
+    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, FILE);
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("5MB"));
     // With the lease Ratis gives the commit index at once; TermQuorum confirms the leadership.
@@ -267,6 +294,7 @@ final class NodeServer implements AutoCloseable {
 
   @Override
   public void close() {
+    replicator.close();
     peers.close();
     try {
       server.close();

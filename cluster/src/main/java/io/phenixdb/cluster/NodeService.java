@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.transport.AppendReceiver;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.ManifestFile;
@@ -65,6 +66,10 @@ final class NodeService {
   /** A channel of {@link ServiceChannels}. */
   static final MethodDescriptor<byte[], byte[]> SERVICE =
       method("Service", MethodDescriptor.MethodType.BIDI_STREAMING);
+
+  /** The AppendEntries requests of all groups, for an {@link AppendReceiver}. */
+  static final MethodDescriptor<byte[], byte[]> APPEND =
+      method("Append", MethodDescriptor.MethodType.BIDI_STREAMING);
 
   static final byte INDEX = 0;
   static final byte FILE = 1;
@@ -133,9 +138,10 @@ final class NodeService {
     }
   }
 
-  ServerServiceDefinition definition() {
+  ServerServiceDefinition definition(Function<NodeChannel, NodeChannel.Receiver> appends) {
     return ServerServiceDefinition.builder("io.phenixdb.Node")
         .addMethod(STATUS, ServerCalls.asyncUnaryCall(this::answerStatus))
+        .addMethod(APPEND, ServerCalls.asyncBidiStreamingCall(to -> accept(to, appends)))
         .addMethod(BALLOT, ServerCalls.asyncUnaryCall(this::answerBallot))
         .addMethod(CHANNEL, ServerCalls.asyncBidiStreamingCall(this::answerCall))
         .addMethod(SHARDS, ServerCalls.asyncUnaryCall(this::answerShards))

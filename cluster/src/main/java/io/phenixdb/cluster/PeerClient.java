@@ -93,6 +93,21 @@ final class PeerClient implements AutoCloseable {
         .join();
   }
 
+  /** Runs an action, which must not wait, whenever the connection is lost. */
+  void onDisconnect(Runnable action) {
+    ConnectivityState state = channel.getState(false);
+    if (state != ConnectivityState.SHUTDOWN) {
+      channel.notifyWhenStateChanged(
+          state,
+          () -> {
+            if (state == ConnectivityState.READY) {
+              action.run();
+            }
+            onDisconnect(action);
+          });
+    }
+  }
+
   /** Starts connecting if it is not. */
   boolean isConnected() {
     return channel.getState(true) == ConnectivityState.READY;
@@ -168,7 +183,9 @@ final class PeerClient implements AutoCloseable {
   /** Connects a channel that has a receiver. */
   void connect(StreamChannel opened, MethodDescriptor<byte[], byte[]> method) {
     reconnect();
-    CallOptions options = CallOptions.DEFAULT.withExecutor(NodeService.executorOf(method));
+    // Only the receiver of a forwarded session may wait.
+    CallOptions options =
+        CallOptions.DEFAULT.withExecutor(method.equals(NodeService.CHANNEL) ? null : Runnable::run);
     opened.sendTo(ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), opened));
   }
 

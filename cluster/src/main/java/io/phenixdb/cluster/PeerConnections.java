@@ -12,6 +12,7 @@ final class PeerConnections implements AutoCloseable {
   private final @Nullable GrpcTlsConfig tls;
   private final Map<Node, PeerClient> clients = new HashMap<>();
   private boolean closed;
+  private volatile Runnable onDisconnect = () -> {};
 
   PeerConnections(@Nullable GrpcTlsConfig tls) {
     this.tls = tls;
@@ -19,7 +20,18 @@ final class PeerConnections implements AutoCloseable {
 
   /** The connection to a node; null once this is closed. */
   synchronized @Nullable PeerClient to(Node node) {
-    return closed ? null : clients.computeIfAbsent(node, key -> new PeerClient(key, tls));
+    return closed ? null : clients.computeIfAbsent(node, this::connect);
+  }
+
+  private PeerClient connect(Node node) {
+    PeerClient client = new PeerClient(node, tls);
+    client.onDisconnect(() -> onDisconnect.run());
+    return client;
+  }
+
+  /** Names an action, which must not wait, for each connection that is lost. */
+  void onDisconnect(Runnable action) {
+    onDisconnect = action;
   }
 
   /** gRPC would wait up to two minutes before it tries a node again that was down. */

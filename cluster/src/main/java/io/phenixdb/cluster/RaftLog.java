@@ -6,21 +6,25 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -37,6 +41,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftLog.class);
 
   private static final int PAUSE_MILLIS = 20;
+  private static final Duration MAX_BACKOFF = Duration.ofMillis(1_500);
   private static final int STEP_DOWN_MILLIS = 10_000;
 
   /** Ratis closes the log of a node that was dropped, and tells why a moment later. */
@@ -48,6 +53,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   /** Null from shard 1 on. */
   private final @Nullable RaftShards shards;
 
+  private final Activity changes;
   private final RaftMetadataBackup spare;
   private final CommitWatchdog watchdog;
   private final NodeRevisions revisions = new NodeRevisions(this::statusOf);
@@ -77,7 +83,16 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     this.knownNodes = membership.nodes();
     this.membership = membership;
     this.reservation = membership.reservation();
+    this.changes =
+        membership.site().host() instanceof ShardHost host
+            ? host.first().changes()
+            : new Activity(MAX_BACKOFF);
     this.shards = membership.site().shard() == 0 ? new RaftShards(this) : null;
+  }
+
+  /** Touched when a group or a node changes. Between changes, this node polls them less often. */
+  Activity changes() {
+    return changes;
   }
 
   Membership membership() {
@@ -181,11 +196,18 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     @Override
     public void tooFarBehind(long firstIndex) {
       recovery.tooFarBehind(firstIndex);
+      groupChanged();
     }
 
     @Override
     public void failed(DatabaseException why) {
       recovery.halt(why);
+      groupChanged();
+    }
+
+    @Override
+    public void groupChanged() {
+      changes.touch();
     }
 
     @Override
@@ -331,7 +353,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       case NONE -> {}
       case APPEND_EMPTY_ENTRY -> {
         ByteString empty = ByteString.copyFrom(Objects.requireNonNull(reading).emptyEntry());
-        var unused = log().ask(Message.valueOf(empty), RaftClientRequest.writeRequestType());
+        var unused = log().write(Message.valueOf(empty));
       }
       case STEP_DOWN -> stepDown();
     }
@@ -346,7 +368,19 @@ final class RaftLog implements SharedLog, Recovery.Subject {
 
   @Override
   public CompletableFuture<?> append(ByteBuffer entry) {
-    return submit(Message.valueOf(ByteString.copyFrom(entry)));
+    Message message = Message.valueOf(ByteString.copyFrom(entry));
+    CompletableFuture<@Nullable Throwable> refusal = log().write(message);
+    // Ratis refuses at once, so no later entry overtakes one that is repeated.
+    while (isTemporary(refusal.getNow(null))) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+      refusal = log().write(message);
+    }
+    return refusal.thenAccept(refused -> {
+      if (refused != null) {
+        stepDown();
+        throw new CompletionException(refused);
+      }
+    });
   }
 
   /** Asks until somebody leads, or the caller has had enough of waiting. */
@@ -355,26 +389,11 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     return log().catchUp();
   }
 
-  private CompletableFuture<?> submit(Message entry) {
-    return log()
-        .ask(entry, RaftClientRequest.writeRequestType())
-        .handle(LogClient::refusal)
-        .thenCompose(refused -> {
-          if (refused == null) {
-            return CompletableFuture.completedFuture(null);
-          }
-          if (refused instanceof LeaderNotReadyException
-              || refused instanceof LeaderSteppingDownException
-              || refused instanceof ResourceUnavailableException) {
-            // It is not in the log.
-            return CompletableFuture.supplyAsync(
-                    () -> entry,
-                    CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS))
-                .thenCompose(this::submit);
-          }
-          stepDown();
-          return CompletableFuture.failedFuture(refused);
-        });
+  /** Whether a refusal says that the entry is not in the log, and may be accepted soon. */
+  private static boolean isTemporary(@Nullable Throwable refusal) {
+    return refusal instanceof LeaderNotReadyException
+        || refusal instanceof LeaderSteppingDownException
+        || refusal instanceof ResourceUnavailableException;
   }
 
   /** With the next term everybody knows again what is in the log and what is not. */

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * of shard 0, and sends nothing while the database has no shards. Thread-safe.
  */
 final class RaftShards implements ShardHosting {
+  private static final String FAILOVER = "failover";
   private static final long POLL_MILLIS = 500;
   private static final long WATCH_MILLIS = 50;
 
@@ -90,19 +91,27 @@ final class RaftShards implements ShardHosting {
     started = true;
     parts.replicas().start();
     Failover failover = new Failover(directory::noteFailure);
-    background.repeat(
-        "failover",
-        Failover.PAUSE_MILLIS,
-        () -> failover.check(parts.host().server().service().sources()));
-    background.repeat(
+    background.schedule(
+        FAILOVER, Failover.PAUSE, _ -> failover.check(parts.host().server().service().sources()));
+    parts
+        .host()
+        .server()
+        .peers()
+        .onDisconnect(() -> {
+          background.hurry(FAILOVER);
+          first.changes().touch();
+        });
+    background.poll(
         "shard-polls",
         POLL_MILLIS,
+        first.changes(),
         () -> {
           if (isActive()) {
             directory.refresh();
           }
         });
-    background.schedule("shard-groups", Duration.ofMillis(WATCH_MILLIS), _ -> watchGroups());
+    background.poll(
+        "shard-groups", Duration.ofMillis(WATCH_MILLIS), first.changes(), _ -> watchGroups());
     background.schedule("shard-balancer", Balancer.PAUSE, _ -> parts.balancer().balance());
   }
 

@@ -23,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
@@ -75,6 +76,7 @@ final class RaftStateMachine extends BaseStateMachine {
 
   private volatile RaftServer.@Nullable Division division;
   private volatile boolean failed;
+  private volatile boolean hasNote;
   private long bytesSinceNote;
   private final RetainedEntries retention;
 
@@ -94,6 +96,9 @@ final class RaftStateMachine extends BaseStateMachine {
 
     /** No further entry can be stored or applied. */
     void failed(DatabaseException why);
+
+    /** The group has another leader or other members. */
+    void groupChanged();
 
     /** An entry was applied. */
     void follows();
@@ -140,6 +145,7 @@ final class RaftStateMachine extends BaseStateMachine {
     if (latest != null) {
       setLastAppliedTermIndex(latest.getTermIndex());
       purgeIndex = latest.getIndex();
+      hasNote = true;
     }
   }
 
@@ -149,8 +155,9 @@ final class RaftStateMachine extends BaseStateMachine {
   }
 
   @Override
-  public SnapshotInfo getLatestSnapshot() {
-    return notes.getLatestSnapshot();
+  public @Nullable SnapshotInfo getLatestSnapshot() {
+    // Ratis asks several times for each request, and would list the folder while it is empty.
+    return hasNote ? notes.getLatestSnapshot() : null;
   }
 
   /** Releases the files of a group that failed to start, which Ratis would keep locked. */
@@ -324,6 +331,7 @@ final class RaftStateMachine extends BaseStateMachine {
     notes.updateLatestSnapshot(
         new SingleFileSnapshotInfo(
             new FileInfo(note.toPath(), digest), safe.getTerm(), safe.getIndex()));
+    hasNote = true;
   }
 
   @Override
@@ -358,6 +366,7 @@ final class RaftStateMachine extends BaseStateMachine {
     if (ids.contains(membership.options().nodeId())) {
       fate.admitted();
     }
+    fate.groupChanged();
     String now = String.join(", ", ids);
     if (!now.equals(nodes)) {
       nodes = now;
@@ -387,6 +396,11 @@ final class RaftStateMachine extends BaseStateMachine {
   }
 
   @Override
+  public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+    fate.groupChanged();
+  }
+
+  @Override
   public void notifyLeaderReady() {
     if (failed) {
       return;
@@ -405,6 +419,7 @@ final class RaftStateMachine extends BaseStateMachine {
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
     callReader(reader::follow);
+    fate.groupChanged();
     LOGGER.info("this node does not lead {} any more", membership.site().group());
   }
 }

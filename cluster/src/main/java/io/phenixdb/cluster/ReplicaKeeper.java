@@ -84,9 +84,11 @@ final class ReplicaKeeper {
   }
 
   private void run() {
+    Runnable wake = () -> LockSupport.unpark(thread);
     while (!closed) {
       look();
-      LockSupport.parkNanos(LOOK.toNanos());
+      long backoffNanos = problem == null ? host.first().changes().backoffNanos(wake) : 0;
+      LockSupport.parkNanos(LOOK.toNanos() + backoffNanos);
     }
     closeEngine();
   }
@@ -263,6 +265,7 @@ final class ReplicaKeeper {
     failed = null;
     problem = null;
     log = next;
+    host.first().changes().touch();
   }
 
   /** Replaces the replica of an earlier generation, if there is one, by a founding one. */
@@ -298,6 +301,7 @@ final class ReplicaKeeper {
 
   private synchronized void closeEngine() {
     log = null;
+    host.first().changes().touch();
     try {
       host.engines().close(shard);
     } catch (DatabaseException e) {

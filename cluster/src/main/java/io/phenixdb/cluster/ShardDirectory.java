@@ -243,7 +243,11 @@ final class ShardDirectory {
             }
           });
     }
+    boolean changed = !up || before == null || !before.up() || !best.equals(groups);
     groups = best;
+    if (changed) {
+      first.changes().touch();
+    }
   }
 
   /** The members of a shard's group and the node that joins it, as last reported. */

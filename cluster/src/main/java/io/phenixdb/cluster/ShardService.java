@@ -52,6 +52,7 @@ final class ShardService {
     if (request instanceof ShardRequest.Poll || request instanceof ShardRequest.Announce) {
       work.run();
     } else {
+      host.first().changes().touch();
       Thread.ofPlatform().daemon().name("phenix-shard-request").start(work);
     }
   }

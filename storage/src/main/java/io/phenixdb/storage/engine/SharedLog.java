@@ -32,7 +32,8 @@ public interface SharedLog extends AutoCloseable {
   void start(Reader reader);
 
   /**
-   * Appends an entry while this machine leads; called for one entry after the other.
+   * Appends an entry while this machine leads; called by one thread, which need not wait for the
+   * earlier entries. If one of those is lost, so is this.
    *
    * @return completes once the entry was given to the reader here; fails when nobody can say yet
    *     whether it ever will be: then nothing else may be appended in this term

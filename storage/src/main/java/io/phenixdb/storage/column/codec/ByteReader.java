@@ -210,4 +210,9 @@ public final class ByteReader {
     buffer.position(buffer.position() + 4 * count);
     return values;
   }
+
+  /** Reads what {@link ByteWriter#putSizedBytes} has written. */
+  public byte[] getSizedBytes() {
+    return getBytes(getCount(1));
+  }
 }

@@ -132,4 +132,10 @@ public final class ByteWriter {
       FLOAT.set(bytes, at + i * 4, values[start + i]);
     }
   }
+
+  /** Writes the length of an array as a varint, and then its bytes. */
+  public void putSizedBytes(byte[] source) {
+    putVarLong(source.length);
+    putBytes(source, 0, source.length);
+  }
 }

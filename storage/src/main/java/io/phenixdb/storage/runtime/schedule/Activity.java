@@ -1,5 +1,6 @@
 package io.phenixdb.storage.runtime.schedule;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,9 +13,10 @@ import java.util.function.LongSupplier;
  */
 public final class Activity {
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
   private final LongSupplier nanoClock;
+  private final long maxBackoffNanos;
   private final Set<Runnable> sleepers = new HashSet<>();
   private volatile boolean touched = true;
   private long activeNanos;
@@ -24,7 +26,17 @@ public final class Activity {
     this(System::nanoTime);
   }
 
+  /** For tasks that must not back off for longer than a limit. */
+  public Activity(Duration maxBackoff) {
+    this(System::nanoTime, maxBackoff);
+  }
+
   Activity(LongSupplier nanoClock) {
+    this(nanoClock, MAX_BACKOFF);
+  }
+
+  private Activity(LongSupplier nanoClock, Duration maxBackoff) {
+    this.maxBackoffNanos = maxBackoff.toNanos();
     this.nanoClock = nanoClock;
   }
 
@@ -54,13 +66,13 @@ public final class Activity {
    *
    * @param wake runs at the next activity, if that time is not 0
    */
-  synchronized long backoffNanos(Runnable wake) {
+  public synchronized long backoffNanos(Runnable wake) {
     long now = nanoClock.getAsLong();
     if (touched) {
       touched = false;
       activeNanos = now;
     }
-    long backoff = Math.clamp(now - activeNanos - GRACE_NANOS, 0, MAX_BACKOFF_NANOS);
+    long backoff = Math.clamp(now - activeNanos - GRACE_NANOS, 0, maxBackoffNanos);
     if (backoff > 0) {
       sleepers.add(wake);
     }

@@ -22,6 +22,7 @@ import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   private static final long TRUSTED_SKEW_MILLIS = 250;
-  private static final long FORWARD_READS_MILLIS = 250;
+  private static final Duration READS_PAUSE = Duration.ofMillis(250);
+  private static final Duration NO_READS_PAUSE = Duration.ofSeconds(2);
 
   private final ShardNodes nodes;
   private final LocalReplica.Source replicas;
@@ -104,9 +106,15 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     rpc.offer(PeerService.class, _ -> answers);
     rpc.listen();
     background.repeat("shard-heartbeats", NodeCalls.HEARTBEAT_MILLIS, rpc::beat);
-    background.repeat("shard-recovery", IntentRecovery.SWEEP_MILLIS, recovery::sweep);
+    background.schedule("shard-recovery", IntentRecovery.PAUSE, _ -> recovery.sweep());
     background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
-    background.repeat("shard-reads", FORWARD_READS_MILLIS, this::forwardReads);
+    background.schedule(
+        "shard-reads",
+        READS_PAUSE,
+        _ -> {
+          forwardReads();
+          return home().learning() == null ? NO_READS_PAUSE : READS_PAUSE;
+        });
     background.repeat(
         "shard-stale-reads", ClusterSnapshots.REFRESH_MILLIS, snapshots::refreshShared);
   }
@@ -308,18 +316,25 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   }
 
   @Nullable ShardParticipant participant(int shard) {
-    return shard == 0
-        ? first
-        : participants.compute(
-            shard,
-            (_, known) ->
-                switch (replicas.replica(shard)) {
-                  case null -> null;
-                  case LocalReplica replica
-                      when known != null && known.system() == replica.system() ->
-                      known;
-                  case LocalReplica replica -> new ShardParticipant(shard, replica, clock);
-                });
+    if (shard == 0) {
+      return first;
+    }
+    ShardParticipant known = participants.get(shard);
+    return isOf(replicas.replica(shard), known)
+        ? known
+        : participants.compute(shard, this::renewed);
+  }
+
+  private static boolean isOf(@Nullable LocalReplica replica, @Nullable ShardParticipant known) {
+    return known == null ? replica == null : replica != null && known.system() == replica.system();
+  }
+
+  private @Nullable ShardParticipant renewed(int shard, @Nullable ShardParticipant known) {
+    LocalReplica replica = replicas.replica(shard);
+    if (replica == null) {
+      return null;
+    }
+    return isOf(replica, known) ? known : new ShardParticipant(shard, replica, clock);
   }
 
   List<ShardParticipant> participants() {

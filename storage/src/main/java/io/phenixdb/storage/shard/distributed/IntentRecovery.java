@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.shard.replication.DistributedCommits;
 import io.phenixdb.storage.shard.replication.Intent;
 import io.phenixdb.storage.table.state.QuorumWait;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,10 @@ import java.util.concurrent.locks.LockSupport;
  * Thread-safe.
  */
 final class IntentRecovery {
-  /** The interval at which {@link #sweep} is called. */
-  static final long SWEEP_MILLIS = 100;
+  /** The interval of {@link #sweep} while a replica has an undecided intent. */
+  static final Duration PAUSE = Duration.ofMillis(100);
+
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
 
   /** How long a coordinator is left to finish by itself. */
   private static final long GRACE_MILLIS = 200;
@@ -52,10 +55,14 @@ final class IntentRecovery {
     this.node = node;
   }
 
-  /** Starts to decide the overdue intents of the shards that this node leads. */
-  void sweep() {
+  /**
+   * Starts to decide the overdue intents of the shards that this node leads, and returns the pause.
+   */
+  Duration sweep() {
+    Duration pause = IDLE_PAUSE;
     for (ShardParticipant participant : node.participants()) {
       List<Intent> undecided = participant.commits().ledger().undecided();
+      pause = undecided.isEmpty() ? pause : PAUSE;
       if (undecided.isEmpty() || !participant.commits().isElected()) {
         participant.setStalled(false);
         watches.remove(participant.shard());
@@ -67,6 +74,7 @@ final class IntentRecovery {
         node.threads().execute(() -> decide(participant, undecided, watch));
       }
     }
+    return pause;
   }
 
   /** Makes one attempt to decide a logged intent whose coordinator has given up. */
@@ -130,8 +138,7 @@ final class IntentRecovery {
                 ? DistributedCommits.aborted()
                 : failure;
         case FORGOTTEN -> throw ClusterCommit.inDoubt(failure);
-        case PENDING, UNREACHABLE ->
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS));
+        case PENDING, UNREACHABLE -> LockSupport.parkNanos(PAUSE.toNanos());
       }
     }
     throw ClusterCommit.inDoubt(failure);

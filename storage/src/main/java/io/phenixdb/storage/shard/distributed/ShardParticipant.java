@@ -205,7 +205,7 @@ final class ShardParticipant {
   void awaitCeiling(long timestamp, long term) {
     while (!isUnderCeiling(timestamp)) {
       requireTerm(term);
-      await(renewCeiling(), term);
+      await(renewCeiling(true), term);
     }
     requireTerm(term);
   }
@@ -214,14 +214,15 @@ final class ShardParticipant {
   private boolean isUnderCeiling(long timestamp) {
     long left = commits().ledger().ceiling() - timestamp;
     if (left < HybridClock.span(CEILING_MILLIS / 2)) {
-      var unused = renewCeiling();
+      var unused = renewCeiling(left < 0);
     }
     return left >= 0;
   }
 
-  private synchronized CompletableFuture<?> renewCeiling() {
+  private synchronized CompletableFuture<?> renewCeiling(boolean isUrgent) {
     if (ceilingRequest.isDone()) {
-      ceilingRequest = commits().raiseCeiling(clock.now() + HybridClock.span(CEILING_MILLIS));
+      ceilingRequest =
+          commits().raiseCeiling(clock.now() + HybridClock.span(CEILING_MILLIS), isUrgent);
     }
     return ceilingRequest;
   }

@@ -85,14 +85,19 @@ public final class DistributedCommits {
     return logged;
   }
 
-  /** Logs that later leaders must commit above a timestamp. */
-  public CompletableFuture<?> raiseCeiling(long timestamp) {
-    return log.control(new LogRecord(LogRecordType.CEILING, 0, timestamp, 0, new byte[0]), true);
+  /**
+   * Logs that later leaders must commit above a timestamp.
+   *
+   * @param isUrgent false if it may wait briefly for an entry with commits
+   */
+  public CompletableFuture<?> raiseCeiling(long timestamp, boolean isUrgent) {
+    return log.control(
+        new LogRecord(LogRecordType.CEILING, 0, timestamp, 0, new byte[0]), isUrgent);
   }
 
   /** Completes if this replica still leads, when all its earlier proposals have come back. */
   public CompletableFuture<?> barrier() {
-    return raiseCeiling(0);
+    return raiseCeiling(0, true);
   }
 
   /** Waits until the intents that the log has so far are decided; 55000 if that takes too long. */

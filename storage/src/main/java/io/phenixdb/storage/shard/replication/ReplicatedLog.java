@@ -231,23 +231,25 @@ public final class ReplicatedLog implements CommitLog {
   // ---- Proposing: one thread, while this machine leads ----
 
   private void proposeAll() {
-    EntryWriter out =
-        new EntryWriter(
-            shared.maxEntryBytes() - sealing.extraBytes(),
-            entry -> shared.append(sealing.seal(entry)).join());
+    EntryPipeline pipeline = new EntryPipeline(entry -> shared.append(sealing.seal(entry)));
+    EntryWriter out = new EntryWriter(shared.maxEntryBytes() - sealing.extraBytes(), pipeline);
     while (awaitGroup() instanceof Proposal first) {
       try {
         out.begin(first.term());
         Proposal next = first;
         while (next != null) {
           write(next, out);
-          next = out.isFilling() ? null : take(first.term());
+          if (out.isFilling()) {
+            out.flush();
+          }
+          next = take(first.term());
         }
         synchronized (lock) {
           delay.sent(System.nanoTime());
-          urgent = !queue.isEmpty(); // What did not fit has waited already.
+          urgent = !queue.isEmpty(); // The delay has counted these as sent.
         }
         out.flush();
+        pipeline.drain();
       } catch (CompletionException e) {
         // Open whether it will be in the log: that is decided before anybody leads again.
         endTerm(first.term());

@@ -1,0 +1,8 @@
+/**
+ * Carries the AppendEntries requests of all Raft groups between two nodes on one stream. Ratis
+ * builds and checks the requests, and its own streams take over in every irregular case.
+ */
+@NullMarked
+package io.phenixdb.cluster.transport;
+
+import org.jspecify.annotations.NullMarked;
