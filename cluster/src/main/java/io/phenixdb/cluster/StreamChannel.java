@@ -1,23 +1,31 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.storage.column.codec.ByteReader;
+import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.NodeChannel;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One end of a {@link NodeChannel} over a bidirectional gRPC stream. A message is sent in chunks,
- * each prefixed by a continuation byte. Thread-safe.
+ * each prefixed by a continuation byte. With batches, short messages collect until the network
+ * thread is free to send them as one chunk. Thread-safe.
  */
 final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
   private static final int PIECE_BYTES = 1 << 20;
   private static final byte LAST = 0;
   private static final byte MORE = 1;
+  private static final byte BATCH = 2;
+  private static final int MAX_BATCH_BYTES = 32 << 10;
 
   private final BooleanSupplier isWanted;
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -29,6 +37,15 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
 
   /** Guarded by this object; null once closed. */
   private @Nullable StreamObserver<byte[]> out;
+
+  // Guarded by this object.
+  private final ByteWriter batch = new ByteWriter(0);
+  private boolean isFlushDue;
+
+  private volatile boolean allowsBatches;
+
+  /** Known once it has delivered a chunk. */
+  private volatile @Nullable Executor networkThread;
 
   /**
    * A channel that is not connected yet.
@@ -61,7 +78,50 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
   }
 
   @Override
-  public synchronized void send(byte[] message) {
+  public void allowBatches() {
+    allowsBatches = true;
+  }
+
+  @Override
+  public void send(byte[] message) {
+    synchronized (this) {
+      sendLater(message);
+      if (batch.size() == 0 || isFlushDue) {
+        return;
+      }
+      isFlushDue = true;
+    }
+    try {
+      Objects.requireNonNull(networkThread).execute(this::flush);
+    } catch (RejectedExecutionException stopped) {
+      flush();
+    }
+  }
+
+  @Override
+  public synchronized void sendLater(byte[] message) {
+    if (!allowsBatches
+        || networkThread == null
+        || batch.size() + message.length > MAX_BATCH_BYTES) {
+      flush();
+      sendAlone(message);
+      return;
+    }
+    if (batch.size() == 0) {
+      batch.putByte(BATCH);
+    }
+    batch.putSizedBytes(message);
+  }
+
+  private synchronized void flush() {
+    isFlushDue = false;
+    if (batch.size() > 0 && out != null) {
+      out.onNext(batch.toByteArray());
+    }
+    batch.clear();
+  }
+
+  private void sendAlone(byte[] message) {
     int from = 0;
     for (boolean more = true; more && out != null && !ended.get(); ) {
       int length = Math.min(PIECE_BYTES, message.length - from);
@@ -87,6 +147,17 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
   @Override
   public void onNext(byte[] piece) {
     if (ended.get()) {
+      return;
+    }
+    if (networkThread == null) {
+      networkThread = ThreadExecutorMap.currentExecutor();
+    }
+    if (piece[0] == BATCH) {
+      ByteReader in = new ByteReader(piece, "the messages of another node");
+      in.skip(1);
+      while (in.remaining() > 0 && !ended.get()) {
+        Objects.requireNonNull(receiver).receive(in.getSizedBytes());
+      }
       return;
     }
     if (piece[0] == LAST && arriving.size() == 0) {
@@ -121,6 +192,7 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
       return;
     }
     synchronized (this) {
+      flush();
       if (out != null) {
         out.onCompleted();
         out = null;

@@ -68,6 +68,11 @@ final class FaultyCalls {
       }
 
       @Override
+      public void allowBatches() {
+        channel.allowBatches();
+      }
+
+      @Override
       public boolean isCurrent() {
         return channel.isCurrent();
       }

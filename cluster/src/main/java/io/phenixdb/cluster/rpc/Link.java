@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class Link implements NodeChannel.Receiver {
   private static final int VERSION = 1;
 
+  /** The first revision whose channels take several messages in one chunk. */
+  private static final int BATCH_REVISION = 3;
+
   /** For values that contain no table. */
   static final Catalog NO_CATALOG = CatalogVersion.empty();
 
@@ -60,6 +63,7 @@ final class Link implements NodeChannel.Receiver {
   private final RpcNode node;
   private final String peer;
   private final Map<Long, RpcConversation> conversations = new ConcurrentHashMap<>();
+  private final DatabaseException closedError = lost(Mailbox.ENDED);
   private final AtomicLong lastId = new AtomicLong();
   private final AtomicInteger silentBeats = new AtomicInteger();
   private volatile @Nullable NodeChannel channel;
@@ -97,6 +101,9 @@ final class Link implements NodeChannel.Receiver {
   void setPeerRevision(int revision) {
     if (peerRevision != revision) {
       peerRevision = revision;
+      if (revision >= BATCH_REVISION) {
+        requireNonNull(channel).allowBatches();
+      }
     }
   }
 
@@ -127,13 +134,27 @@ final class Link implements NodeChannel.Receiver {
   }
 
   void send(Kind kind, long id, Consumer<ByteWriter> body) {
+    requireNonNull(channel).send(message(kind, id, body));
+  }
+
+  /** Closes a conversation with the next message, which is a heartbeat at the latest. */
+  void closeLater(long id) {
+    requireNonNull(channel).sendLater(message(Kind.CLOSE, id, out -> writeError(null, out)));
+  }
+
+  /** What the futures of a conversation fail with that is closed in order, as nearly all are. */
+  DatabaseException closedError() {
+    return closedError;
+  }
+
+  private byte[] message(Kind kind, long id, Consumer<ByteWriter> body) {
     ByteWriter out = new ByteWriter(256);
     out.putByte(VERSION);
     out.putByte(kind.code);
     out.putLong(node.clock().now());
     out.putVarLong(id);
     body.accept(out);
-    requireNonNull(channel).send(out.toByteArray());
+    return out.toByteArray();
   }
 
   /** Writes an error, or its absence. */

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Mailbox {
+  static final String ENDED = "the work on another node has ended";
+
   private static final long POLL_MILLIS = 100;
 
   private final Link link;
@@ -180,7 +182,7 @@ final class Mailbox {
   DatabaseException failure() {
     return endCause instanceof DatabaseException cause
         ? new DatabaseException(cause.state(), String.valueOf(cause.getMessage()), cause)
-        : Link.lost("the work on another node has ended");
+        : Link.lost(ENDED);
   }
 
   /** Ends both sides. */
@@ -189,6 +191,14 @@ final class Mailbox {
       link.send(Link.Kind.CLOSE, id, out -> link.writeError(cause, out));
     }
     end(cause);
+  }
+
+  /** Ends this side now, and the other without a message of its own. */
+  void closeLater() {
+    if (!hasEnded() && unopened == null) {
+      link.closeLater(id);
+    }
+    end(null);
   }
 
   void closedByPeer(@Nullable DatabaseException cause) {
@@ -207,7 +217,11 @@ final class Mailbox {
       ended.set(true);
       link.forget(id);
       enqueue(Optional.empty());
-      signals.values().forEach(future -> future.completeExceptionally(failure()));
+      signals
+          .values()
+          .forEach(future ->
+              future.completeExceptionally(
+                  cause == null && !opener ? link.closedError() : failure()));
     }
   }
 }

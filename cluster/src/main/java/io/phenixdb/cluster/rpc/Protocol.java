@@ -5,13 +5,18 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
+import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.shard.wire.Codecs;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +35,9 @@ public final class Protocol {
   private final Map<Class<?>, ByReference<?, ?>> references = new HashMap<>();
   private final Map<Method, Integer> ids = new HashMap<>();
   private final Map<Integer, Method> methods = new HashMap<>();
+
+  /** Filled at a method's first call. */
+  private final Map<Integer, RemoteMethod> described = new ConcurrentHashMap<>();
 
   /** A protocol in which all other types travel by value. */
   public Protocol(Codecs codecs, List<ByReference<?, ?>> byReference) {
@@ -65,21 +73,40 @@ public final class Protocol {
     return codecs;
   }
 
-  @Nullable ByReference<?, ?> reference(Class<?> type) {
-    return references.get(type);
+  RemoteMethod method(Method method) {
+    return method(requireNonNull(ids.get(method), () -> method + " has no @MethodId"));
   }
 
-  int id(Method method) {
-    return requireNonNull(ids.get(method), () -> method + " has no @MethodId");
+  RemoteMethod method(int id) {
+    return described.get(id) instanceof RemoteMethod known
+        ? known
+        : described.computeIfAbsent(id, this::describe);
   }
 
-  Method method(int id) {
+  private RemoteMethod describe(int id) {
     Method method = methods.get(id);
     if (method == null) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "a node has received the unknown request " + id + "; run the same release on all nodes");
     }
-    return method;
+    return new RemoteMethod(
+        method,
+        id,
+        method.getAnnotation(Since.class) instanceof Since since ? since.value() : 0,
+        method.isAnnotationPresent(Pipelined.class),
+        Arrays.stream(method.getParameters())
+            .map(each -> passing(each.getType(), each.getParameterizedType()))
+            .toList(),
+        passing(method.getReturnType(), method.getGenericReturnType()));
+  }
+
+  private RemoteMethod.Passing passing(Class<?> raw, Type type) {
+    if (references.get(raw) instanceof ByReference<?, ?> reference) {
+      return new RemoteMethod.Reference(reference);
+    } else if (raw == CompletableFuture.class) {
+      return RemoteMethod.Empty.SIGNAL;
+    }
+    return raw == void.class ? RemoteMethod.Empty.VOID : new RemoteMethod.Value(codecs.of(type));
   }
 }

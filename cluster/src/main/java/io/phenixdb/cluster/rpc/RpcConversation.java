@@ -2,6 +2,8 @@ package io.phenixdb.cluster.rpc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.cluster.rpc.RemoteMethod.Empty;
+import io.phenixdb.cluster.rpc.RemoteMethod.Value;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -14,9 +16,7 @@ import io.phenixdb.storage.shard.wire.Codec;
 import java.lang.ref.Reference;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.Type;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -111,11 +111,6 @@ public final class RpcConversation implements Conversation {
     mailbox.whileWaiting(check);
   }
 
-  private boolean peerHas(Method method) {
-    return !(method.getAnnotation(Since.class) instanceof Since since)
-        || since.value() <= peerRevision();
-  }
-
   @Override
   public boolean hasEnded() {
     return mailbox.hasEnded();
@@ -191,10 +186,12 @@ public final class RpcConversation implements Conversation {
               case "equals" -> self == arguments[0];
               case "hashCode" -> System.identityHashCode(self);
               case "toString" -> "remote " + type.getSimpleName();
-              default ->
-                  peerHas(method)
-                      ? call(self, id, method, arguments == null ? new Object[0] : arguments)
-                      : InvocationHandler.invokeDefault(self, method, arguments);
+              default -> {
+                RemoteMethod remote = protocol.method(method);
+                yield remote.since() <= peerRevision()
+                    ? call(self, id, remote, arguments == null ? new Object[0] : arguments)
+                    : InvocationHandler.invokeDefault(self, method, arguments);
+              }
             });
   }
 
@@ -212,7 +209,7 @@ public final class RpcConversation implements Conversation {
   // ---- Calling ----
 
   private @Nullable Object call(
-      Object proxy, long target, Method method, @Nullable Object[] arguments) {
+      Object proxy, long target, RemoteMethod method, @Nullable Object[] arguments) {
     lock.lock();
     try {
       if (mailbox.hasEnded()) {
@@ -226,7 +223,7 @@ public final class RpcConversation implements Conversation {
           CALL,
           out -> {
             out.putVarLong(target);
-            out.putInt(protocol.id(method));
+            out.putInt(method.id());
             out.putVarLong(resultId);
             writeArguments(method, arguments, out);
           });
@@ -237,31 +234,30 @@ public final class RpcConversation implements Conversation {
     }
   }
 
-  private void writeArguments(Method method, @Nullable Object[] arguments, ByteWriter out) {
-    Class<?>[] classes = method.getParameterTypes();
-    Type[] types = method.getGenericParameterTypes();
+  private void writeArguments(RemoteMethod method, @Nullable Object[] arguments, ByteWriter out) {
     for (int i = 0; i < arguments.length; i++) {
-      if (protocol.reference(classes[i]) instanceof ByReference<?, ?> reference) {
-        out.putVarLong(nextId());
-        objects.export(lastId, reference.serve(requireNonNull(arguments[i])));
-      } else if (arguments[i] instanceof CompletableFuture<?> future) {
-        out.putVarLong(nextId());
-        mailbox.forward(lastId, future);
-      } else {
-        codec(types[i]).write(arguments[i], out, catalog.get());
+      switch (method.parameters().get(i)) {
+        case Value(Codec codec) -> codec.write(arguments[i], out, catalog.get());
+        case RemoteMethod.Reference(ByReference<?, ?> type) -> {
+          out.putVarLong(nextId());
+          objects.export(lastId, type.serve(requireNonNull(arguments[i])));
+        }
+        case Empty _ -> {
+          out.putVarLong(nextId());
+          mailbox.forward(lastId, (CompletableFuture<?>) requireNonNull(arguments[i]));
+        }
       }
     }
   }
 
-  private @Nullable Object result(Method method, long resultId) {
-    Class<?> type = method.getReturnType();
-    if (protocol.reference(type) instanceof ByReference<?, ?> reference) {
-      return imported(reference, resultId);
-    } else if (method.isAnnotationPresent(Pipelined.class)) {
-      return type == CompletableFuture.class ? mailbox.expect(resultId) : null;
+  private @Nullable Object result(RemoteMethod method, long resultId) {
+    if (method.result() instanceof RemoteMethod.Reference(ByReference<?, ?> type)) {
+      return imported(type, resultId);
+    } else if (method.isPipelined()) {
+      return method.result() == Empty.SIGNAL ? mailbox.expect(resultId) : null;
     }
     send();
-    if (type == CompletableFuture.class) {
+    if (method.result() == Empty.SIGNAL) {
       return mailbox.expect(resultId);
     }
     Reply reply = answerUntilReply();
@@ -270,9 +266,9 @@ public final class RpcConversation implements Conversation {
     } else if (reply.failed()) {
       throw requireNonNull(mailbox.link().readError(reply.in()));
     }
-    return type == void.class
-        ? null
-        : codec(method.getGenericReturnType()).read(reply.in(), catalog.get());
+    return method.result() instanceof Value(Codec codec)
+        ? codec.read(reply.in(), catalog.get())
+        : null;
   }
 
   /** Nothing is queued if the frame cannot be encoded. */
@@ -292,10 +288,6 @@ public final class RpcConversation implements Conversation {
   private void send() {
     mailbox.send(queued);
     queued = new ByteWriter(0);
-  }
-
-  private Codec codec(Type type) {
-    return protocol.codecs().of(type);
   }
 
   // ---- Answering ----
@@ -339,16 +331,14 @@ public final class RpcConversation implements Conversation {
 
   private void answer(ByteReader in) {
     long target = in.getVarLong();
-    Method method = protocol.method(in.getInt());
+    RemoteMethod method = protocol.method(in.getInt());
     long resultId = in.getVarLong();
     @Nullable Object[] arguments = readArguments(method, in);
-    if (objects.hasFailed(target)
-        && method.getReturnType() == void.class
-        && method.isAnnotationPresent(Pipelined.class)) {
+    if (objects.hasFailed(target) && method.result() == Empty.VOID && method.isPipelined()) {
       return; // The next call that waits raises the error.
     }
     try {
-      succeed(method, resultId, method.invoke(objects.get(target), arguments));
+      succeed(method, resultId, method.method().invoke(objects.get(target), arguments));
     } catch (InvocationTargetException e) {
       fail(method, resultId, requireNonNull(e.getCause()));
     } catch (IllegalAccessException | RuntimeException | OutOfMemoryError e) {
@@ -356,45 +346,42 @@ public final class RpcConversation implements Conversation {
     }
   }
 
-  private @Nullable Object[] readArguments(Method method, ByteReader in) {
-    Class<?>[] classes = method.getParameterTypes();
-    Type[] types = method.getGenericParameterTypes();
-    @Nullable Object[] arguments = new Object[types.length];
+  private @Nullable Object[] readArguments(RemoteMethod method, ByteReader in) {
+    @Nullable Object[] arguments = new Object[method.parameters().size()];
     for (int i = 0; i < arguments.length; i++) {
-      if (protocol.reference(classes[i]) instanceof ByReference<?, ?> reference) {
-        arguments[i] = imported(reference, in.getVarLong());
-      } else if (classes[i] == CompletableFuture.class) {
-        arguments[i] = mailbox.expect(in.getVarLong());
-      } else {
-        arguments[i] = codec(types[i]).read(in, catalog.get());
-      }
+      arguments[i] =
+          switch (method.parameters().get(i)) {
+            case Value(Codec codec) -> codec.read(in, catalog.get());
+            case RemoteMethod.Reference(ByReference<?, ?> type) -> imported(type, in.getVarLong());
+            case Empty _ -> mailbox.expect(in.getVarLong());
+          };
     }
     return arguments;
   }
 
-  private void succeed(Method method, long resultId, @Nullable Object result) {
-    if (protocol.reference(method.getReturnType()) instanceof ByReference<?, ?> reference) {
+  private void succeed(RemoteMethod method, long resultId, @Nullable Object result) {
+    if (method.result() instanceof RemoteMethod.Reference(ByReference<?, ?> reference)) {
       objects.export(resultId, reference.serve(requireNonNull(result)));
     } else if (result instanceof CompletableFuture<?> future) {
       mailbox.forward(resultId, future);
-    } else if (!method.isAnnotationPresent(Pipelined.class)) {
+    } else if (!method.isPipelined()) {
       queue(
           RETURN,
           out -> {
-            if (method.getReturnType() != void.class) {
-              codec(method.getGenericReturnType()).write(result, out, catalog.get());
+            if (method.result() instanceof Value(Codec codec)) {
+              codec.write(result, out, catalog.get());
             }
           });
       send();
     }
   }
 
-  private void fail(Method method, long resultId, Throwable failure) {
-    if (protocol.reference(method.getReturnType()) != null) {
+  private void fail(RemoteMethod method, long resultId, Throwable failure) {
+    if (method.result() instanceof RemoteMethod.Reference) {
       objects.export(resultId, RemoteError.of(failure));
-    } else if (method.getReturnType() == CompletableFuture.class) {
+    } else if (method.result() == Empty.SIGNAL) {
       mailbox.forward(resultId, CompletableFuture.failedFuture(failure));
-    } else if (method.isAnnotationPresent(Pipelined.class)) {
+    } else if (method.isPipelined()) {
       throw RemoteError.of(failure).exception();
     } else {
       queue(FAILURE, out -> mailbox.link().writeError(failure, out));
@@ -411,5 +398,11 @@ public final class RpcConversation implements Conversation {
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public void closeLater() {
+    mailbox.closeLater();
+    close();
   }
 }

@@ -62,12 +62,14 @@ public final class RpcNode implements NodeCalls {
   @Override
   public RpcConversation open(String node, Class<?> service) {
     Link link =
-        outgoing.compute(
-            node,
-            (_, known) ->
-                known != null && !known.hasEnded()
-                    ? known
-                    : link("node " + node, fresh -> nodes.call(node, CHANNEL, fresh)));
+        outgoing.get(node) instanceof Link open && !open.hasEnded()
+            ? open
+            : outgoing.compute(
+                node,
+                (_, known) ->
+                    known != null && !known.hasEnded()
+                        ? known
+                        : link("node " + node, fresh -> nodes.call(node, CHANNEL, fresh)));
     if (closed) {
       link.end("this node has stopped");
     }

@@ -54,6 +54,9 @@ public interface Conversation extends AutoCloseable {
    */
   void flush();
 
+  /** As {@link #close}, if the other side holds nothing. It is told with the next message. */
+  void closeLater();
+
   /** Ends both sides, which release the objects that they have exported. */
   @Override
   void close();

@@ -8,6 +8,14 @@ public interface NodeChannel extends AutoCloseable {
   /** Sends a message without waiting. One that is sent after the end is dropped. */
   void send(byte[] message);
 
+  /** Sends a message that may wait for the next one. */
+  default void sendLater(byte[] message) {
+    send(message);
+  }
+
+  /** Says that the other side can take several messages at once. */
+  default void allowBatches() {}
+
   /** Whether it has not ended and, at the follower, still leads to the leader. */
   boolean isCurrent();
 

@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the shards of one table's rows under one catalog. Confined to one thread. */
+/** Finds the shards of one table's rows under one catalog. Immutable. */
 final class Router {
   /** The shard of a key that does not determine one. */
   static final int ANY = -1;
@@ -41,7 +41,6 @@ final class Router {
   private final int[] shards;
   private final List<Integer> key;
   private final List<DataType> types;
-  private final KeyEncoder encoder = new KeyEncoder();
 
   Router(TableDefinition table, CatalogVersion catalog, CellIndexes cellIndexes) {
     TableDefinition owner = requireNonNullElse(catalog.ownerOfHistory(table.id()), table);
@@ -62,6 +61,18 @@ final class Router {
         key.contains(-1)
             ? List.of()
             : key.stream().map(ordinal -> table.columns().get(ordinal).type()).toList();
+  }
+
+  /** A router for an equal definition of another's table. */
+  Router(TableDefinition table, Router other) {
+    this.table = table;
+    this.map = other.map;
+    this.distribution = other.distribution;
+    this.cells = other.cells;
+    this.pinned = other.pinned;
+    this.shards = other.shards;
+    this.key = other.key;
+    this.types = other.types;
   }
 
   TableDefinition table() {
@@ -124,16 +135,17 @@ final class Router {
   /** The shard on which each row belongs, given the columns of the distribution key. */
   int[] place(ColumnVector[] values, int count) {
     int[] placed = new int[count];
+    KeyEncoder encoder = new KeyEncoder();
     for (int row = 0; row < count; row++) {
       placed[row] =
           cells != null && values[0] instanceof VectorColumn vectors && cells.fits(vectors, row)
               ? cells.shardOf(vectors, row)
-              : hashed(values, row);
+              : hashed(encoder, values, row);
     }
     return placed;
   }
 
-  private int hashed(ColumnVector[] values, int row) {
+  private int hashed(KeyEncoder encoder, ColumnVector[] values, int row) {
     boolean unused = encoder.encode(types, values, row);
     return shardOfEncoded(encoder.before());
   }
@@ -158,7 +170,7 @@ final class Router {
     }
     ColumnVector[] ordered = new ColumnVector[key.size()];
     Arrays.setAll(ordered, i -> values[ordinals.indexOf(key.get(i))]);
-    return hashed(ordered, row);
+    return hashed(new KeyEncoder(), ordered, row);
   }
 
   /** The shards of the rows that have some values in some columns. */

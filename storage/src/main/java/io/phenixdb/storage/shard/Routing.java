@@ -10,12 +10,10 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.transaction.Branches;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The routers of one transaction, and what it has assumed about the places of rows. Confined to the
@@ -23,34 +21,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Routing {
   private final Supplier<Branches> branches;
-  private final CellIndexes cells;
-  private final Map<TableDefinition, Router> routers = new IdentityHashMap<>(4);
-  private @Nullable CatalogVersion routedUnder;
+  private final Routers routers;
 
   /** The committed catalog under which each table was first relied on. */
   private final Map<Long, CatalogVersion> reliedOn = new HashMap<>();
 
   private final Set<Long> written = new HashSet<>();
 
-  Routing(Supplier<Branches> branches, CellIndexes cells) {
+  Routing(Supplier<Branches> branches, Routers routers) {
     this.branches = branches;
-    this.cells = cells;
+    this.routers = routers;
   }
 
   /** The router of a table for reading the snapshot. */
-  @SuppressWarnings("ReferenceEquality")
   Router of(TableDefinition table) {
-    CatalogVersion catalog = branches.get().catalog();
-    if (catalog != routedUnder) {
-      routers.clear();
-      routedUnder = catalog;
-    }
-    return routers.computeIfAbsent(table, this::newRouter);
-  }
-
-  /** A router for another thread. */
-  Router newRouter(TableDefinition table) {
-    return new Router(table, branches.get().catalog(), cells);
+    return routers.of(table, branches.get().catalog());
   }
 
   /** The router of a table for work that is valid only while the table's distribution stays. */
@@ -63,7 +48,14 @@ final class Routing {
 
   /** The same for a writer, after its intention lock. */
   Router writing(TableDefinition table) {
-    branches.get().lockAtHome(table, LockStrength.EXCLUSIVE);
+    return writing(table, false);
+  }
+
+  /** The same; {@code isLast} says that the write is to one shard, and the commit follows it. */
+  Router writing(TableDefinition table, boolean isLast) {
+    if (!isLast || !branches.get().mayLockOneShardAlone()) {
+      branches.get().lockAtHome(table, LockStrength.EXCLUSIVE);
+    }
     written.add(table.id());
     return relyingOn(table);
   }

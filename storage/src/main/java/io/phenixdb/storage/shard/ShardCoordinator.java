@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Begins the transactions of a database with shards, and holds what they share. Thread-safe. */
 public final class ShardCoordinator implements TransactionSystem.Coordinator {
   private final ShardDirectory shards;
-  private final CellIndexes cells = new CellIndexes();
+  private final Routers routers = new Routers();
   private final GatheredGraphs graphs;
 
   /** A coordinator of some shards, however many there are at the time. */
@@ -36,14 +36,11 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
   /** The scope of a branch on this node whose coordinator is on another. */
   public ConstraintScope scope(LocalBranch branch, ConstraintRows rows) {
     return new ShardScope(
-        branch.shard(),
-        rows,
-        table -> new Router(table, branch.catalog(), cells),
-        shards.probing());
+        branch.shard(), rows, table -> routers.of(table, branch.catalog()), shards.probing());
   }
 
-  CellIndexes cells() {
-    return cells;
+  Routers routers() {
+    return routers;
   }
 
   GatheredGraphs graphs() {
@@ -57,7 +54,7 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
 
   /** Releases what is cached for objects that a catalog no longer has. */
   public void retain(Catalog catalog) {
-    cells.retain(catalog);
+    routers.retain(catalog);
     graphs.retain(catalog);
   }
 
@@ -75,7 +72,7 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
       List<Integer> keyColumns,
       int[] columns,
       IntFunction<@Nullable PointReader> readers) {
-    Router router = new Router(table, catalog, cells);
+    Router router = routers.of(table, catalog);
     PointLookup remote =
         catalog.isLearnedFrom(table.id())
             ? null

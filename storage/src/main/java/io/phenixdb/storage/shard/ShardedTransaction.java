@@ -67,7 +67,7 @@ final class ShardedTransaction implements Transaction {
   ShardedTransaction(
       ShardCoordinator coordinator, IsolationLevel isolation, boolean readOnly, boolean recorded) {
     this.coordinator = coordinator;
-    this.routing = new Routing(this::branches, coordinator.cells());
+    this.routing = new Routing(this::branches, coordinator.routers());
     this.access = coordinator.shards().access();
     this.branches =
         new Branches(
@@ -148,7 +148,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public @Nullable TableReader readElsewhere(TableDefinition table) {
-    Router router = routing.newRouter(table);
+    Router router = routing.of(table);
     if (!areLocal(router.shards())) {
       return null;
     }

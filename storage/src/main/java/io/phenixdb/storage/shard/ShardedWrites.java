@@ -29,7 +29,7 @@ record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing pr
   /** As {@link Transaction#insert}, or else as {@link Transaction#insertLast}. */
   long[] insert(TableDefinition table, Batch rows, boolean isLast) {
     TableDefinition owner = branches.catalog().ownerOfHistory(table.id());
-    Router router = routing.writing(owner == null ? table : owner);
+    Router router = routing.writing(owner == null ? table : owner, isLast);
     if (router.isReplicated()) {
       return atomically(() -> new ReplicatedWrites(branches, router).insert(table, rows));
     }
@@ -45,7 +45,7 @@ record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing pr
 
   /** As {@link Transaction#modify}. */
   @Nullable List<Batch> modify(TableDefinition table, int shard, ShardTask task, boolean isLast) {
-    var _ = routing.writing(table);
+    var _ = routing.writing(table, isLast);
     return branches.shipped().write(shard, new BranchWrite.Task(task), validation(isLast));
   }
 

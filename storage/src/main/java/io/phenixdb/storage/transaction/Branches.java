@@ -286,6 +286,13 @@ public final class Branches {
     }
   }
 
+  /**
+   * Whether its next lock is its first, in a cluster. One such lock needs no {@link #lockAtHome}.
+   */
+  public boolean mayLockOneShardAlone() {
+    return begun.isEmpty() && access.snapshotsWait() && !access.isOrdered();
+  }
+
   /** Notes that an upsert could not lock its keys, because a leader runs an older release. */
   public void missKeyLocks() {
     missedKeyLocks = true;
@@ -361,7 +368,7 @@ public final class Branches {
     if (!system.sequencer().log().isLeading() || !(on(0) instanceof LocalBranch home)) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
-          "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes");
+          "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes and leave forward_transactions on");
     }
     beginOn(IntStream.rangeClosed(1, map.count()).toArray());
     return home;

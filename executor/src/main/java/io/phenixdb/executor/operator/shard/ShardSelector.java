@@ -82,11 +82,13 @@ final class ShardSelector {
         context.checkCancelled();
       }
     }
-    return shards.stream().toArray();
+    return shards.cardinality() == 1 ? new int[] {shards.nextSetBit(0)} : shards.stream().toArray();
   }
 
   private static void add(int[] shards, BitSet all) {
-    Arrays.stream(shards).forEach(all::set);
+    for (int shard : shards) {
+      all.set(shard);
+    }
   }
 
   private static BitSet passing(BitSet shards, Evaluator condition, ExecutionContext context) {

@@ -157,10 +157,9 @@ final class ClusterAccess implements ShardAccess {
           if (conversation.peerRevision() < BranchWrite.REVISION) {
             return null;
           }
-          conversation
-              .service(BranchService.class)
-              .beginForWrite(shard, start, rows, this::awaitLock, mayLag);
-          return new RemoteBranch(shard, conversation, transaction::catalog, false);
+          RemoteBranch branch = new RemoteBranch(shard, conversation, transaction::catalog, false);
+          branch.service().beginForWrite(shard, start, rows, this::awaitLock, mayLag);
+          return branch;
         });
   }
 
@@ -175,7 +174,7 @@ final class ClusterAccess implements ShardAccess {
     try {
       branch = begin.apply(conversation);
       if (branch != null) {
-        services.put(branch.shard(), conversation.service(BranchService.class));
+        services.put(branch.shard(), branch.service());
         conversations.add(conversation);
         idle.add(branch);
       }
@@ -290,6 +289,8 @@ final class ClusterAccess implements ShardAccess {
       ending.add(
           CommitProtocol.started(service::end)
               .whenCompleteAsync((_, _) -> remote.conversation().close(), node.threads()));
+    } else if (service == null) {
+      remote.conversation().closeLater(); // Its commit has released it.
     } else {
       remote.conversation().close();
     }

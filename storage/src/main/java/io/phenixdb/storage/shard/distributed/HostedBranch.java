@@ -156,7 +156,11 @@ final class HostedBranch implements BranchService, Conversation.Owned {
 
   private ShardTask decode(byte[] task, CompletableFuture<Void> unwanted) {
     ShardTask decoded = node.tasks().decode(task, branch().catalog());
-    var unused = unwanted.whenComplete((_, _) -> decoded.cancel());
+    var unused =
+        unwanted.handle((_, _) -> {
+          decoded.cancel();
+          return true;
+        });
     return decoded;
   }
 

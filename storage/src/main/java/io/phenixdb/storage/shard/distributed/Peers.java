@@ -1,5 +1,6 @@
 package io.phenixdb.storage.shard.distributed;
 
+import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.ShardNodes;
@@ -84,7 +85,15 @@ public final class Peers {
   }
 
   <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
-    return node.equals(nodes.self()) ? call.apply(answers) : rpc.ask(node, PeerService.class, call);
+    if (node.equals(nodes.self())) {
+      return call.apply(answers);
+    }
+    Conversation conversation = rpc.open(node, PeerService.class);
+    try {
+      return call.apply(conversation.service(PeerService.class));
+    } finally {
+      conversation.closeLater();
+    }
   }
 
   /** Asks the presumed leader of a shard once. */

@@ -26,21 +26,27 @@ final class RemoteBranch implements Branch {
   private final int shard;
   private final Conversation conversation;
   private final BranchService service;
-  private final Transaction transaction;
-  private final BranchOperations operations;
+
   private final Supplier<CatalogVersion> catalog;
 
   private boolean begun;
+
+  // A write that takes its commit along needs neither proxy.
+  private volatile @Nullable Transaction transaction;
+  private volatile @Nullable BranchOperations operations;
 
   RemoteBranch(
       int shard, Conversation conversation, Supplier<CatalogVersion> catalog, boolean begun) {
     this.shard = shard;
     this.conversation = conversation;
     this.service = conversation.service(BranchService.class);
-    this.transaction = service.transaction();
-    this.operations = service.operations();
+
     this.catalog = catalog;
     this.begun = begun;
+  }
+
+  BranchService service() {
+    return service;
   }
 
   Conversation conversation() {
@@ -54,11 +60,17 @@ final class RemoteBranch implements Branch {
 
   @Override
   public Transaction transaction() {
+    if (transaction == null) {
+      transaction = service.transaction();
+    }
     return transaction;
   }
 
   @Override
   public BranchOperations operations() {
+    if (operations == null) {
+      operations = service.operations();
+    }
     return operations;
   }
 

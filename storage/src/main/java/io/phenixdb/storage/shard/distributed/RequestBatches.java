@@ -80,6 +80,7 @@ final class RequestBatches<R, Q, A> {
     }
   }
 
+  @SuppressWarnings("ThreadPriorityCheck")
   private void sendAll(R route) {
     for (List<Waiter<Q, A>> batch = take(route); !batch.isEmpty(); batch = take(route)) {
       try {
@@ -90,6 +91,11 @@ final class RequestBatches<R, Q, A> {
         }
       } catch (RuntimeException | OutOfMemoryError e) {
         batch.forEach(waiter -> waiter.answer.complete(null));
+      }
+      if (batch.size() > 1) {
+        // On a busy machine the sessions then run first, and their next requests join the next
+        // batch.
+        Thread.yield();
       }
     }
   }
