@@ -515,8 +515,11 @@ class ShardTransactionsTest extends ShardedClusterFixture {
       nodes.write(update);
     }
     taken.join();
+    assertTrue(
+        nodes.warnings(node, backup).matches("(?s).*of which [1-9][0-9]* files were there.*"));
+    int other = (node + 1) % ShardedCluster.NODES;
     assertEquals(
-        "0A000", assertThrows(DatabaseException.class, () -> nodes.warnings(node, backup)).code());
+        "55000", assertThrows(DatabaseException.class, () -> nodes.warnings(other, backup)).code());
 
     assertEquals(
         2,

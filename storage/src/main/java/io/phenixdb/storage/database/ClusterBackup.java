@@ -3,14 +3,17 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.database.backup.BackupLocation;
+import io.phenixdb.storage.database.backup.BackupMode;
 import io.phenixdb.storage.database.backup.BackupSource.LogEnd;
+import io.phenixdb.storage.database.backup.ReceivedBackup;
+import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.protocol.MethodId;
@@ -20,27 +23,34 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Backs up all shards of a cluster as of one moment, in the layout of a {@link ShardedBackup}. As
  * there, each shard's backup runs within that of the shard before it, so all checkpoints precede
  * the moment. Writers never stop: the logs may go on beyond the moment, and a restore cuts them.
  *
- * <p>A shard without a replica on this node is backed up by its leader, which sends the files.
+ * <p>A shard without a replica on this node is backed up by its leader, which sends the files that
+ * the folder lacks.
  */
 record ClusterBackup(ClusterShardSet shards) {
+  /** The first revision of the protocol that has {@link Source#sendChanges}. */
+  private static final int INCREMENTAL_REVISION = 3;
+
   private static final int CHUNK_BYTES = 1 << 20;
 
   /** A node that backs up a shard for another. */
-  @FunctionalInterface
   @WireName("Source")
   interface Source {
     /** Sends a backup; {@code moment} gives its end in milliseconds, once the files are copied. */
     @MethodId(-643995396)
     BackupReport send(int shard, LongSupplier moment, Sink sink);
+
+    /** The same without some files, of which it gets the paths and checksums. */
+    @MethodId(2401)
+    BackupReport sendChanges(int shard, LongSupplier moment, Sink sink, Map<String, Long> omitted);
   }
 
   /** Takes the files of a backup, each from its start to its end. */
@@ -56,7 +66,7 @@ record ClusterBackup(ClusterShardSet shards) {
 
   BackupReport write(String location, BackupProgress progress) {
     first().checkWritable();
-    requireNew(location);
+
     int count = shards.count();
     List<BackupReport> reports = new ArrayList<>();
     BackupReport report =
@@ -65,6 +75,7 @@ record ClusterBackup(ClusterShardSet shards) {
             .backup()
             .write(
                 location,
+                new BackupMode.OfReplica(backupId()),
                 progress,
                 (disk, root) -> {
                   LogEnd end =
@@ -72,7 +83,7 @@ record ClusterBackup(ClusterShardSet shards) {
                   if (shards.count() != count) {
                     throw new DatabaseException(
                         SqlState.SERIALIZATION_FAILURE,
-                        "shards were added during the backup; take it again, into a new folder");
+                        "shards were added during the backup; take it again");
                   }
                   return end;
                 });
@@ -80,21 +91,15 @@ record ClusterBackup(ClusterShardSet shards) {
   }
 
   /**
-   * Replicas differ in their files and log positions, so a later backup cannot extend an earlier
-   * one.
+   * Each node encrypts shard 0 with keys of its own, so only the same node may add to such a
+   * backup.
    */
-  private void requireNew(String location) {
+  private String backupId() {
     StorageDatabase.Parts parts = first().parts();
-    if (BackupLocation.use(
-        parts.encryption().stored(),
-        location,
-        parts.settings().current().remote(),
-        (disk, root) -> disk.isFolder(root.resolve(Sharding.FOLDER)))) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "incremental backups are not supported for a cluster with shards; choose a new folder instead of "
-              + location);
-    }
+    DatabaseDirectory directory = requireNonNull(parts.directory());
+    return first().encryption() == null
+        ? Long.toHexString(requireNonNull(parts.options().shared()).id())
+        : requireNonNull(ManifestFile.read(directory.disk(), directory.path()).databaseId());
   }
 
   private record Run(
@@ -118,20 +123,35 @@ record ClusterBackup(ClusterShardSet shards) {
                   .writeShard(
                       run.disk(),
                       folder,
+                      new BackupMode.OfReplica(null),
                       run.progress(),
                       () -> logEnd(engine, moment.getAsLong())));
     } else {
-      String leader = shards.node().peers().retryingAtLeader(shard, node -> node);
-      try (Receiver receiver = new Receiver(run, folder)) {
-        run.reports()
-            .add(
-                shards
-                    .node()
-                    .rpc()
-                    .ask(leader, Source.class, source -> source.send(shard, moment, receiver)));
-      }
+      run.reports().add(fetch(shard, moment, run));
     }
     return millis[0];
+  }
+
+  private BackupReport fetch(int shard, LongSupplier moment, Run run) {
+    String leader = shards.node().peers().retryingAtLeader(shard, node -> node);
+    NodeCalls calls = shards.node().rpc();
+    Path folder = Sharding.folder(run.root(), shard);
+    try (ReceivedBackup received =
+        new ReceivedBackup(first().parts().encryption(), run.disk(), folder, run.progress())) {
+      Map<String, Long> stored = received.storedFiles();
+      BackupReport report =
+          calls.ask(
+              leader,
+              Source.class,
+              source ->
+                  calls.revisionOf(leader) < INCREMENTAL_REVISION
+                      ? source.send(shard, moment, received::write)
+                      : source.sendChanges(shard, moment, received::write, stored));
+      received.complete();
+      return report;
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot write to " + folder, e);
+    }
   }
 
   private LogEnd logEnd(StorageDatabase engine, long millis) {
@@ -142,8 +162,23 @@ record ClusterBackup(ClusterShardSet shards) {
     return end;
   }
 
-  /** As {@link Source#send}. */
-  BackupReport send(int shard, LongSupplier moment, Sink sink) {
+  /** Answers other nodes. */
+  Source source() {
+    return new Source() {
+      @Override
+      public BackupReport send(int shard, LongSupplier moment, Sink sink) {
+        return sendChanges(shard, moment, sink, Map.of());
+      }
+
+      @Override
+      public BackupReport sendChanges(
+          int shard, LongSupplier moment, Sink sink, Map<String, Long> omitted) {
+        return writeAndSend(shard, moment, sink, new BackupMode.Continuing(omitted));
+      }
+    };
+  }
+
+  private BackupReport writeAndSend(int shard, LongSupplier moment, Sink sink, BackupMode mode) {
     StorageDatabase engine = shards.led(shard);
     Disk disk = first().parts().encryption().stored();
     Path folder =
@@ -159,6 +194,7 @@ record ClusterBackup(ClusterShardSet shards) {
                 .writeShard(
                     disk,
                     folder,
+                    mode,
                     (_, _) -> engine.checkWritable(),
                     () -> logEnd(engine, moment.getAsLong()));
         sendFiles(disk, folder, "", sink);
@@ -186,54 +222,6 @@ record ClusterBackup(ClusterShardSet shards) {
             offset,
             disk.read(entry, offset, (int) Math.min(CHUNK_BYTES, size - offset)),
             offset + CHUNK_BYTES >= size);
-      }
-    }
-  }
-
-  private static final class Receiver implements Sink, AutoCloseable {
-    private final Run run;
-    private final Path folder;
-    private Disk.@Nullable DiskFile open;
-    private long receivedBytes;
-
-    Receiver(Run run, Path folder) {
-      this.run = run;
-      this.folder = folder;
-    }
-
-    @Override
-    public void write(String name, long offsetBytes, byte[] bytes, boolean last) {
-      Path file = folder.resolve(name);
-      if (!file.normalize().startsWith(folder.normalize())) {
-        throw new DatabaseException(
-            SqlState.PROTOCOL_VIOLATION,
-            "a node has sent the file " + name + ", which is outside its backup");
-      }
-      Path parent = requireNonNull(file.getParent());
-      try {
-        if (open == null) {
-          run.disk().createFolders(parent);
-          open = run.disk().create(file);
-        }
-        open.write(offsetBytes, bytes, 0, bytes.length);
-        if (last) {
-          open.force();
-          close();
-          run.disk().syncFolder(parent);
-        }
-      } catch (IOException e) {
-        throw DiskFailure.of("cannot write " + file, e);
-      }
-      receivedBytes += bytes.length;
-      run.progress().advanced(receivedBytes, receivedBytes);
-    }
-
-    @Override
-    public void close() {
-      try (var _ = open) {
-        open = null;
-      } catch (IOException e) {
-        throw DiskFailure.of("cannot write to " + folder, e);
       }
     }
   }

@@ -86,7 +86,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
 
   void start() {
     node.rpc().offer(Leaders.class, _ -> this::led);
-    node.rpc().offer(ClusterBackup.Source.class, _ -> new ClusterBackup(this)::send);
+    node.rpc().offer(ClusterBackup.Source.class, _ -> new ClusterBackup(this).source());
     node.rpc().offer(ClusterFeeds.Replicas.class, _ -> feeds()::local);
     node.start(first.background());
     moves.start();

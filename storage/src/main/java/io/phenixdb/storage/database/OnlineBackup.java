@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.database.backup.BackupLocation;
+import io.phenixdb.storage.database.backup.BackupMode;
 import io.phenixdb.storage.database.backup.BackupSource;
 import io.phenixdb.storage.database.backup.BackupSource.LogEnd;
 import io.phenixdb.storage.database.backup.BackupWriter;
@@ -74,13 +75,17 @@ final class OnlineBackup {
   }
 
   BackupReport write(String location, BackupProgress progress) {
-    return write(location, progress, (_, _) -> logEnd());
+    return write(location, BackupMode.CONTINUING, progress, (_, _) -> logEnd());
   }
 
   /**
    * The same with a log that ends where a function says, given the disk and folder of the backup.
    */
-  BackupReport write(String location, BackupProgress progress, BiFunction<Disk, Path, LogEnd> end) {
+  BackupReport write(
+      String location,
+      BackupMode mode,
+      BackupProgress progress,
+      BiFunction<Disk, Path, LogEnd> end) {
     DatabaseDirectory source = directory;
     if (source == null) {
       throw new DatabaseException(
@@ -101,7 +106,8 @@ final class OnlineBackup {
                       disk,
                       folder,
                       () -> end.apply(disk, folder),
-                      begun -> encryption.give(disk, folder, begun)),
+                      begun -> encryption.give(disk, folder, begun),
+                      mode),
                   progress));
     } finally {
       running.readLock().unlock();
@@ -116,12 +122,21 @@ final class OnlineBackup {
 
   /** Backs up a shard within the backup of shard 0, which has the encryption keys. */
   BackupReport writeShard(
-      Disk stored, Path folder, BackupProgress progress, BackupSource.LogEndSource end) {
-    return write(requireNonNull(directory), new Target(stored, folder, end, _ -> {}), progress);
+      Disk stored,
+      Path folder,
+      BackupMode mode,
+      BackupProgress progress,
+      BackupSource.LogEndSource end) {
+    return write(
+        requireNonNull(directory), new Target(stored, folder, end, _ -> {}, mode), progress);
   }
 
   private record Target(
-      Disk stored, Path folder, BackupSource.LogEndSource end, BackupSource.KeySource keys) {}
+      Disk stored,
+      Path folder,
+      BackupSource.LogEndSource end,
+      BackupSource.KeySource keys,
+      BackupMode mode) {}
 
   private BackupReport write(DatabaseDirectory source, Target to, BackupProgress progress) {
     Path folder = to.folder();
@@ -156,7 +171,8 @@ final class OnlineBackup {
                 name -> places != null && places.isRemote(name) ? places : null,
                 retention.folders(),
                 to.end(),
-                to.keys()),
+                to.keys(),
+                to.mode()),
             progress);
       } finally {
         state.snapshots().unpin(pin);

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.database.backup.BackupMode;
 import io.phenixdb.storage.database.backup.BackupSource.LogEnd;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
@@ -34,7 +35,10 @@ final class ShardedBackup {
 
   BackupReport write(String location) {
     engines.getFirst().checkWritable();
-    BackupReport first = backup(0).write(location, progress, (disk, root) -> logEnd(0, disk, root));
+    BackupReport first =
+        backup(0)
+            .write(
+                location, BackupMode.CONTINUING, progress, (disk, root) -> logEnd(0, disk, root));
     return reports.stream().reduce(first, BackupReport::and);
   }
 
@@ -48,7 +52,11 @@ final class ShardedBackup {
       reports.add(
           backup(next)
               .writeShard(
-                  disk, Sharding.folder(root, next), progress, () -> logEnd(next, disk, root)));
+                  disk,
+                  Sharding.folder(root, next),
+                  BackupMode.CONTINUING,
+                  progress,
+                  () -> logEnd(next, disk, root)));
     } else {
       ends =
           group.quiesced(millis ->

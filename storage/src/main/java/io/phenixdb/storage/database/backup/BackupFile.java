@@ -22,10 +22,11 @@ final class BackupFile {
   static final String NAME = "BACKUP.json";
 
   private static final String FORMAT = "phenixdb-backup";
-  private static final long FORMAT_VERSION = 2;
 
-  /** What a backup is written as that is not encrypted, which came with version 2. */
+  // A backup gets the lowest version that has its features.
   private static final long FIRST_VERSION = 1;
+  private static final long ENCRYPTED_VERSION = 2;
+  private static final long FORMAT_VERSION = 3;
 
   private BackupFile() {}
 
@@ -39,7 +40,8 @@ final class BackupFile {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("format", FORMAT);
     boolean isEncrypted = disk.exists(folder.resolve(DatabaseDirectory.ENCRYPTION));
-    json.put("formatVersion", isEncrypted ? FORMAT_VERSION : FIRST_VERSION);
+    long withoutSeries = isEncrypted ? ENCRYPTED_VERSION : FIRST_VERSION;
+    json.put("formatVersion", contents.hasSeries() ? FORMAT_VERSION : withoutSeries);
     json.put("crc32c", JsonText.checksum(body));
     json.put("backup", body);
     DurableFiles.replace(

@@ -148,7 +148,7 @@ public final class BackupRestore {
   private BackupReport restore(Extent extent, boolean amongShards) throws IOException {
     Base base = base();
     List<LogPiece> pieces = new ArrayList<>();
-    for (LogPiece piece : contents.log()) {
+    for (LogPiece piece : contents.logOf(base)) {
       if (piece.lastIndex() > base.appliedIndex()) {
         pieces.add(piece);
         copy.expect(2 * piece.sizeBytes());

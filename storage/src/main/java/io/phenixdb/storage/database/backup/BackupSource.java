@@ -25,7 +25,8 @@ public record BackupSource(
     Elsewhere elsewhere,
     List<Path> logFolders,
     LogEndSource logEnd,
-    KeySource keys) {
+    KeySource keys,
+    BackupMode mode) {
   public BackupSource {
     logFolders = List.copyOf(logFolders);
   }

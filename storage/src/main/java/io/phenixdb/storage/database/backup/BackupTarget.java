@@ -1,13 +1,19 @@
 package io.phenixdb.storage.database.backup;
 
+import io.phenixdb.storage.database.backup.BackupContents.Base;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The folder of a backup while one process writes to it. */
@@ -24,6 +30,7 @@ final class BackupTarget implements AutoCloseable {
       tables/      segments (*.seg) and the marks of deleted rows (*.ends), shared by all states.
       cold/        segments of the COLD tier.
       log/         what was committed between and after these states.
+      series/      bases/ and log/ of each backup of a cluster with shards.
 
       Verify it with  BACKUP VERIFY 'folder'.
       Restore it with RESTORE DATABASE FROM 'folder' TO 'new folder' [UNTIL TIMESTAMP '...'].
@@ -96,6 +103,25 @@ final class BackupTarget implements AutoCloseable {
   /** What is there already, or null when nothing is complete. */
   @Nullable BackupContents contents() {
     return contents;
+  }
+
+  /**
+   * The checksums of the files that earlier states list and the folder still has, by their paths.
+   */
+  Map<String, Long> storedFiles() throws IOException {
+    Map<String, BackupFiles.Item> listed = new HashMap<>();
+    for (Base base : contents == null ? List.<Base>of() : contents.bases()) {
+      Path folder = Objects.requireNonNull(path.resolve(base.manifest()).getParent());
+      listed.putAll(BackupFiles.of(ManifestFile.read(disk, folder)).items());
+    }
+    Map<String, Long> stored = new HashMap<>();
+    for (BackupFiles.Item item : listed.values()) {
+      Path file = path.resolve(item.path());
+      if (disk.exists(file) && (item.sizeBytes() < 0 || disk.sizeBytes(file) == item.sizeBytes())) {
+        stored.put(item.path(), item.crc32c());
+      }
+    }
+    return stored;
   }
 
   /** Makes the backup complete. */

@@ -106,7 +106,7 @@ public final class BackupVerifier {
         0,
         first.fromMillis(),
         last.untilMillis(),
-        first.endIndex() < last.endIndex(),
+        !contents.leadsToNewest(contents.bases().getFirst()),
         List.copyOf(lostSchemas));
   }
 

@@ -14,7 +14,6 @@ import io.phenixdb.storage.tier.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +35,8 @@ public final class BackupWriter {
   private final Disk disk;
   private final BackupTarget target;
   private final BackupSource source;
+  private final BackupMode mode;
+  private final String series;
   private final FileCopy copy;
   private long files;
   private long bytes;
@@ -43,6 +44,8 @@ public final class BackupWriter {
 
   private BackupWriter(
       Disk disk, BackupTarget target, BackupSource source, BackupProgress progress) {
+    this.mode = source.mode();
+    this.series = mode instanceof BackupMode.OfReplica ? BackupContents.newSeries() : "";
     this.disk = disk;
     this.target = target;
     this.source = source;
@@ -67,37 +70,35 @@ public final class BackupWriter {
 
   private BackupReport write() throws IOException {
     BackupContents before = target.contents();
-    String databaseId = Objects.requireNonNull(source.manifest().databaseId());
-    if (before != null && !before.databaseId().equals(databaseId)) {
-      throw new DatabaseException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          target.path() + " holds the backup of another database; choose another path");
-    }
+    String databaseId = databaseId(before);
     source.keys().give(before != null);
-    copyFiles(before);
+    copyFiles();
     Path manifest = writeManifest();
     LogEnd end = source.logEnd().now();
     source.keys().give(true); // Schemas that were made meanwhile have rows in the log.
-    List<LogPiece> log = new ArrayList<>(before == null ? List.of() : before.log());
-    boolean gap = copyLog(before, end.index(), log);
+    List<LogPiece> log = new ArrayList<>();
+    boolean beginsAnew = before != null && !series.isEmpty();
+    boolean gap = copyLog(beginsAnew ? null : before, end.index(), log) || beginsAnew;
     copy.syncFolders();
 
-    List<Base> bases = new ArrayList<>(before == null ? List.of() : before.bases());
-    bases.add(
+    Base base =
         new Base(
-            target.path().relativize(manifest).toString().replace('\\', '/'),
+            target.path().resolve(series).relativize(manifest).toString().replace('\\', '/'),
             FileCopy.checksum(disk, manifest),
             source.manifest().applied().index(),
             source.manifest().timestamp(),
             end.index(),
-            end.millis()));
-    BackupContents contents = new BackupContents(databaseId, bases, log);
+            end.millis());
+    BackupContents contents =
+        new BackupContents(databaseId, List.of(base), log).after(before, series);
     target.complete(contents);
-    for (LogPiece piece : log) {
+    for (LogPiece piece : contents.log()) {
       files++;
       bytes += piece.sizeBytes();
     }
-    BackupContents.Reach reach = contents.reach(firstOfReach(contents));
+    BackupContents.Reach reach =
+        contents.reach(
+            contents.bases().stream().filter(contents::leadsToNewest).findFirst().orElseThrow());
     return new BackupReport(
         files,
         bytes,
@@ -109,35 +110,36 @@ public final class BackupWriter {
         List.of());
   }
 
-  /** The oldest base from which the log leads to the newest without a gap. */
-  private static Base firstOfReach(BackupContents contents) {
-    long end = contents.reach(contents.bases().getLast()).endIndex();
-    for (Base base : contents.bases()) {
-      if (contents.reach(base).endIndex() == end) {
-        return base;
-      }
+  /** The id for the folder; 55000 if it belongs to another database. */
+  private String databaseId(@Nullable BackupContents before) {
+    String own = Objects.requireNonNull(source.manifest().databaseId());
+    String wanted = mode instanceof BackupMode.OfReplica replica ? replica.databaseId() : own;
+    if (before != null && wanted != null && !List.of(own, wanted).contains(before.databaseId())) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          target.path()
+              + " holds the backup of another database"
+              + (series.isEmpty() ? "" : ", or an encrypted one of another node")
+              + "; choose another path");
     }
-    return contents.bases().getLast();
+    return Objects.requireNonNullElse(wanted, own);
   }
 
-  private void copyFiles(@Nullable BackupContents before) throws IOException {
+  private void copyFiles() throws IOException {
     Map<String, BackupFiles.Item> wanted = BackupFiles.of(source.manifest()).items();
-    Map<String, Long> listed = listed(before);
+    Map<String, Long> stored = target.storedFiles();
+    if (mode instanceof BackupMode.Continuing continuing) {
+      stored.putAll(continuing.omitted());
+    }
     for (BackupFiles.Item item : wanted.values()) {
       copy.expect(Math.max(0, item.sizeBytes()));
     }
     for (BackupFiles.Item item : wanted.values()) {
       Path from = source.folder(item.tier()).resolve(item.name());
       Path to = target.path().resolve(item.path());
-      Long known = listed.get(item.path());
-      boolean there =
-          known != null
-              && known == item.crc32c()
-              && disk.exists(to)
-              && (item.sizeBytes() < 0 || disk.sizeBytes(to) == item.sizeBytes());
-      if (there) {
+      if (Objects.equals(stored.get(item.path()), item.crc32c())) {
         reused++;
-        copy.skip(disk.sizeBytes(to));
+        copy.skip(Math.max(0, item.sizeBytes()));
       } else {
         ObjectStore elsewhere = source.store(item);
         if (elsewhere == null) {
@@ -147,29 +149,15 @@ public final class BackupWriter {
         }
       }
       files++;
-      bytes += disk.sizeBytes(to);
+      bytes += item.sizeBytes() < 0 ? disk.sizeBytes(from) : item.sizeBytes();
     }
-  }
-
-  /** Checksums of the files of earlier states, by their path. */
-  private Map<String, Long> listed(@Nullable BackupContents before) {
-    Map<String, Long> listed = new HashMap<>();
-    if (before != null) {
-      for (Base base : before.bases()) {
-        Path folder = Objects.requireNonNull(target.path().resolve(base.manifest()).getParent());
-        BackupFiles.of(ManifestFile.read(disk, folder))
-            .items()
-            .forEach((path, item) -> listed.put(path, item.crc32c()));
-      }
-    }
-    return listed;
   }
 
   private Path writeManifest() throws IOException {
     Path folder =
         target
             .path()
-            .resolve("bases")
+            .resolve(series + BackupContents.BASES)
             .resolve(String.format("%08d", source.manifest().generation()));
     disk.createFolders(folder);
     ManifestFile.write(disk, folder, source.manifest());
@@ -207,7 +195,7 @@ public final class BackupWriter {
       return after;
     }
     try (LogPieceWriter writer =
-        new LogPieceWriter(disk, target.path().resolve("log"), true, copy)) {
+        new LogPieceWriter(disk, target.path().resolve(series + BackupContents.LOG), true, copy)) {
       long reached =
           new LogReader(disk, source.logFolders())
               .read(

@@ -65,7 +65,8 @@ final class RestoredLog {
   }
 
   private void read(LogReader.FrameConsumer target, boolean sharded) throws IOException {
-    List<Path> folders = new ArrayList<>(List.of(request.backup().resolve("log")));
+    List<Path> folders =
+        new ArrayList<>(List.of(request.backup().resolve(base.series() + BackupContents.LOG)));
     ReplicaLogs replicas = new ReplicaLogs(encryption, target);
     long reached = new LogReader(disk, folders).read(base.appliedIndex(), replicas::write);
     if (passed) {
