@@ -95,6 +95,8 @@ spec:
             - --tls-keystore=/tls/server.p12
             - --drain-seconds=30
             - --log-json
+            - --forward-writes
+            - --postgres-port=5432
             - --node-id=$(POD_NAME)
             - --zone=$(ZONE)
             - --cluster-peers=phenixdb-0=phenixdb-0.$(NODES):7001,phenixdb-1=phenixdb-1.$(NODES):7001,phenixdb-2=phenixdb-2.$(NODES):7001,phenixdb-3=phenixdb-3.$(NODES):7001,phenixdb-4=phenixdb-4.$(NODES):7001,phenixdb-5=phenixdb-5.$(NODES):7001,phenixdb-6=phenixdb-6.$(NODES):7001,phenixdb-7=phenixdb-7.$(NODES):7001,phenixdb-8=phenixdb-8.$(NODES):7001
@@ -115,6 +117,7 @@ spec:
           ports:
             - {name: https, containerPort: 8765}
             - {name: nodes, containerPort: 7001}
+            - {name: postgres, containerPort: 5432}
           startupProbe:
             httpGet: {path: /health/live, port: https, scheme: HTTPS}
             periodSeconds: 2
@@ -151,3 +154,16 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 50Gi}
+---
+# The address for clients. Any ready pod takes any statement.
+apiVersion: v1
+kind: Service
+metadata:
+  name: phenixdb
+  labels: {app: phenixdb-cluster}
+spec:
+  selector: {app: phenixdb-cluster}
+  sessionAffinity: ClientIP # A JDBC connection may open several TCP connections to its node.
+  ports:
+    - {name: https, port: 8765, targetPort: https}
+    - {name: postgres, port: 5432, targetPort: postgres}

@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.SessionRegistry;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.LockFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
@@ -21,6 +22,17 @@ public enum LeaderNeed {
 
   /** The need of a statement that a session without an open transaction has prepared. */
   public static LeaderNeed of(EmbeddedSession session, PreparedStatement statement) {
+    LeaderNeed need = ofPlan(session, statement);
+    return need == PREFERRED && !forwardsTransactions(session) ? NONE : need;
+  }
+
+  /** Whether a session's transactions begin on the leader, in case a later statement needs it. */
+  public static boolean forwardsTransactions(EmbeddedSession session) {
+    return !session.environment().catalog().sharding().hasShards()
+        || session.option(SettingDefinition.FORWARD_TRANSACTIONS).equals("on");
+  }
+
+  private static LeaderNeed ofPlan(EmbeddedSession session, PreparedStatement statement) {
     PreparedPlan plan = ((EmbeddedStatement) statement).openPlan();
     if (plan == null) {
       return NONE;

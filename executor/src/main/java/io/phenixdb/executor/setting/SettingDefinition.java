@@ -78,6 +78,7 @@ public record SettingDefinition(
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
   public static final String REQUIRE_LEADER = "require_leader";
   public static final String READ_CONSISTENCY = "read_consistency";
+  public static final String FORWARD_TRANSACTIONS = "forward_transactions";
   public static final String MAX_STALENESS = "max_staleness";
   public static final String REPLICATION_ROLE = "session_replication_role";
 
@@ -283,6 +284,11 @@ public record SettingDefinition(
             "What transactions on a node of a cluster see: local (what has reached the node) or"
                 + " linearizable (every commit that was acknowledged before).",
             SettingDefinition::readConsistency),
+        new SettingDefinition(
+            FORWARD_TRANSACTIONS,
+            "on",
+            "With shards and write forwarding, whether transaction blocks run on the leader; off keeps them on the session's node.",
+            bool(FORWARD_TRANSACTIONS)),
         new SettingDefinition(
             MAX_STALENESS,
             "0",

@@ -117,12 +117,27 @@ class PackagingTest {
     assertTrue(texts(container.path("args")).contains("--zone=$(ZONE)"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster.yaml", "shards.yaml"})
+  void theClientsServiceReachesPodsThatForwardWrites(String file) throws Exception {
+    List<JsonNode> documents = yaml("kubernetes/" + file);
+    JsonNode pod = documents.get(2).at("/spec/template");
+    JsonNode service = documents.get(3);
+    V1Service.validateJsonElement(JsonParser.parseString(service.toString()));
+    assertEquals(pod.at("/metadata/labels"), service.at("/spec/selector"));
+    assertTrue(
+        pod.at("/spec/containers/0/ports")
+            .findValuesAsText("name")
+            .containsAll(service.findValuesAsText("targetPort")));
+    assertTrue(texts(pod.at("/spec/containers/0/args")).contains("--forward-writes"));
+  }
+
   /** One node may be away, whoever takes the pods down. */
   @ParameterizedTest
   @ValueSource(strings = {"cluster.yaml", "shards.yaml"})
   void theManifestsOfAClusterKeepAMajority(String file) throws Exception {
     List<JsonNode> documents = yaml("kubernetes/" + file);
-    assertEquals(3, documents.size());
+    assertEquals(4, documents.size());
     V1Service.validateJsonElement(JsonParser.parseString(documents.get(0).toString()));
     V1PodDisruptionBudget.validateJsonElement(JsonParser.parseString(documents.get(1).toString()));
     V1StatefulSet.validateJsonElement(JsonParser.parseString(documents.get(2).toString()));

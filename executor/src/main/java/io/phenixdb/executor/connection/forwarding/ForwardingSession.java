@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection.forwarding;
 
 import io.phenixdb.executor.connection.EmbeddedSession;
+import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.connection.forwarding.Request.Operation;
 import io.phenixdb.executor.expression.notification.Inbox;
@@ -126,7 +127,7 @@ final class ForwardingSession implements TransactionalSession {
     return locked(() -> {
       boolean isLocal = route.returnToLocal();
       boolean begins = operation == Operation.SAVEPOINT && isLocal && !local.readOnly();
-      if (!isLocal || (begins && route.mayForward())) {
+      if (!isLocal || (begins && route.mayForward() && LeaderNeed.forwardsTransactions(local))) {
         try {
           boolean mayCommit =
               operation == Operation.COMMIT || operation == Operation.SET_AUTO_COMMIT;
