@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.executor.connection.forwarding.ForwardingDatabase;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.Map;
@@ -354,6 +356,45 @@ class ShardWritesTest extends ShardedClusterFixture {
       assertEquals(1_001, LocalNodes.run(session, "SELECT nextval('ticket')"));
       assertEquals(1_001, LocalNodes.run(session, "SELECT currval('ticket')"));
       assertEquals("2200H", state(session, "SELECT nextval('ticket')"));
+    }
+  }
+
+  @Test
+  void aJoinLooksUpItsKeysInBatches() {
+    nodes.write("CREATE TABLE parcel (id INT PRIMARY KEY, owner INT) DISTRIBUTED BY (id)");
+    nodes.write("CREATE INDEX ON parcel (owner)");
+    // One owner has more rows than a reply holds.
+    nodes.write(
+        "INSERT INTO parcel SELECT x, CASE WHEN x > 30000 THEN 50 ELSE x / 2 END FROM generate_series(1, 45000) g (x)");
+    String join =
+        "SELECT COUNT(id) FROM generate_series(1, 100) g (x) LEFT JOIN parcel ON owner = NULLIF(x, 7)";
+    int node = remote();
+    try (Session session = cluster.connect(node, "SET read_consistency = linearizable", join)) {
+      int messages =
+          cluster
+              .faults(node)
+              .count(() -> assertEquals(99 * 2 + 15_000, LocalNodes.run(session, join)));
+      assertTrue(messages < 100, messages + " messages");
+    }
+  }
+
+  @Test
+  void aSessionThatForwardsWritesMayCoordinateItsOwnTransactions() {
+    ForwardingDatabase follower = new ForwardingDatabase(nodes.database(cluster.leadingNone(0)));
+    try (TransactionalSession session = (TransactionalSession) follower.connect("me")) {
+      for (String forwarding : List.of("on", "off")) {
+        LocalNodes.run(session, "SET forward_transactions = " + forwarding);
+        LocalNodes.run(session, "CREATE TABLE visit (id INT PRIMARY KEY) DISTRIBUTED BY (id)");
+        LocalNodes.run(session, "BEGIN");
+        LocalNodes.run(session, "INSERT INTO visit SELECT * FROM generate_series(1, 20)");
+        assertEquals(forwarding.equals("on"), session.isForwarded());
+        assertEquals(
+            session.isForwarded() ? "" : "25006",
+            ShardedCluster.state(session, "COMMENT ON TABLE visit IS 'x'"));
+        LocalNodes.run(session, "COMMIT");
+        assertEquals(20, cluster.read(0, "SELECT COUNT(*) FROM visit"));
+        LocalNodes.run(session, "DROP TABLE visit");
+      }
     }
   }
 }

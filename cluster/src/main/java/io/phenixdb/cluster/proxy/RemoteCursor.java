@@ -15,14 +15,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The batches of a cursor on another node. Confined to one thread at a time. */
-final class RemoteCursor implements BatchCursor {
+public final class RemoteCursor implements BatchCursor {
   private final Pages pages;
   private final ScanStatistics statistics;
   private Iterator<Batch> batches = Collections.emptyIterator();
   private boolean last;
 
   /** The cursor as it is called over the network. */
-  interface Pages {
+  public interface Pages {
     /** Computes the next page before it is asked for. */
     @Pipelined
     @MethodId(1654887874)
@@ -36,7 +36,7 @@ final class RemoteCursor implements BatchCursor {
   }
 
   /** Some batches, and what was read for them. The cursor closes itself with its last page. */
-  record Page(List<Batch> batches, ScanStatistics read, boolean last) {}
+  public record Page(List<Batch> batches, ScanStatistics read, boolean last) {}
 
   RemoteCursor(Pages pages, ScanStatistics statistics) {
     this.pages = pages;

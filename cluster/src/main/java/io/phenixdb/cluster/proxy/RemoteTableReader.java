@@ -13,17 +13,19 @@ import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.index.key.PagedCursor;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table on another node. Confined to one thread at a time. */
-record RemoteTableReader(Service service) implements TableReader {
+public record RemoteTableReader(Service service) implements TableReader {
   /** So few rows are not worth a round trip for their sizes. */
   private static final int UNMEASURED_ROWS = 32;
 
   /** The table as it is called over the network. */
-  interface Service {
+  public interface Service {
     @MethodId(-1559107863)
     RemoteCursor.Pages scan(ScanRequest request);
 
@@ -38,6 +40,13 @@ record RemoteTableReader(Service service) implements TableReader {
 
     @MethodId(838014685)
     long[] lookupAll(LookupIndex index, Batch key);
+
+    @MethodId(2402)
+    @Since(3)
+    default List<long[]> lookupMany(LookupIndex index, Batch keys) {
+      return List.of(
+          keys.hasNullAt(0) ? new long[0] : lookupAll(index, keys.select(new int[] {0}, 1)));
+    }
 
     @MethodId(1154039171)
     Fetched fetch(long[] rowIds, int[] columns, boolean peek);
@@ -64,14 +73,16 @@ record RemoteTableReader(Service service) implements TableReader {
     List<TierUsage> tierUsage();
   }
 
-  record Fetched(Batch rows, ScanStatistics read) {
+  /** Rows, and what reading them took. */
+  public record Fetched(Batch rows, ScanStatistics read) {
     Batch countedIn(ScanStatistics statistics) {
       statistics.add(read);
       return rows;
     }
   }
 
-  record Summary(TableDefinition table, long version, long estimatedRows) {}
+  /** The facts about a table. */
+  public record Summary(TableDefinition table, long version, long estimatedRows) {}
 
   @Override
   public TableDefinition table() {
@@ -96,6 +107,12 @@ record RemoteTableReader(Service service) implements TableReader {
   @Override
   public long[] lookupAll(LookupIndex index, Batch keys, int row) {
     return service.lookupAll(index, keys.select(new int[] {row}, 1));
+  }
+
+  @Override
+  public List<long[]> lookupMany(LookupIndex index, Batch keys, int from) {
+    int[] rest = IntStream.range(from, keys.size()).toArray();
+    return service.lookupMany(index, keys.select(rest, rest.length));
   }
 
   @Override

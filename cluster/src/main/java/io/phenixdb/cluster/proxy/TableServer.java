@@ -42,6 +42,11 @@ record TableServer(TableReader reader) implements RemoteTableReader.Service {
   }
 
   @Override
+  public List<long[]> lookupMany(LookupIndex index, Batch keys) {
+    return reader.lookupMany(index, keys, 0);
+  }
+
+  @Override
   public RemoteTableReader.Fetched fetch(long[] rowIds, int[] columns, boolean peek) {
     ScanStatistics read = new ScanStatistics();
     Batch rows =

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * The rows of all shards, for the constraints of one branch. It runs at the coordinator.
@@ -126,9 +125,7 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
         long[][] local = onShard.apply(on(group), group.select(keys));
         for (int i = 0; i < local.length; i++) {
           int row = group.positions()[i];
-          long[] more = ShardRowIds.global(group.shard(), local[i], local[i].length);
-          found[row] =
-              LongStream.concat(Arrays.stream(found[row]), Arrays.stream(more)).sorted().toArray();
+          found[row] = ShardedTableReader.merged(found[row], group.shard(), local[i]);
         }
       }
       return found;

@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.ShardRowIds;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A table whose rows are on several shards, under one transaction. Confined to one thread. */
 final class ShardedTableReader implements TableReader {
+  /** The keys of one request. Those behind a key with many rows are sent again. */
+  private static final int MAX_LOOKUPS = 512;
+
   private final Router router;
   private final IntFunction<TableReader> open;
   private final @Nullable TableReader[] readers;
@@ -118,6 +122,52 @@ final class ShardedTableReader implements TableReader {
     return gather(
         router.shardsOf(index.columns(), Batches.columns(keys), row),
         shard -> on(shard).lookupAll(index, keys, row));
+  }
+
+  /** Asks each shard once. The result ends at the first key that one of them has left out. */
+  @Override
+  public List<long[]> lookupMany(LookupIndex index, Batch keys, int from) {
+    ColumnVector[] values = Batches.columns(keys);
+    int end = Math.min(keys.size(), from + MAX_LOOKUPS);
+    int[] owners =
+        IntStream.range(from, end)
+            .map(row -> router.shardOf(index.columns(), values, row))
+            .toArray();
+    long[][] found = new long[owners.length][0];
+    for (int shard : router.shards()) {
+      int[] asked =
+          IntStream.range(from, end)
+              .filter(row -> owners[row - from] == shard || owners[row - from] == Router.ANY)
+              .toArray();
+      List<long[]> answers =
+          asked.length == 0
+              ? List.of()
+              : on(shard).lookupMany(index, keys.select(asked, asked.length), 0);
+      for (int i = 0; i < answers.size(); i++) {
+        found[asked[i] - from] = merged(found[asked[i] - from], shard, answers.get(i));
+      }
+      end = answers.size() < asked.length ? asked[answers.size()] : end;
+    }
+    return Arrays.asList(found).subList(0, end - from);
+  }
+
+  @Override
+  public void collectEntries(LookupIndex index, Batch keys, RowIdSet rows) {
+    for (int from = 0; from < keys.size(); ) {
+      List<long[]> found = lookupMany(index, keys, from);
+      found.stream().flatMapToLong(Arrays::stream).forEach(rows::add);
+      from += found.size();
+    }
+  }
+
+  /** Some global row ids and the local ones of a shard, in ascending order. */
+  static long[] merged(long[] rowIds, int shard, long[] localIds) {
+    long[] all = Arrays.copyOf(rowIds, rowIds.length + localIds.length);
+    for (int i = 0; i < localIds.length; i++) {
+      all[rowIds.length + i] = ShardRowIds.global(shard, localIds[i]);
+    }
+    Arrays.sort(all);
+    return all;
   }
 
   /** The rows that some shards find, in ascending order of their global ids. */

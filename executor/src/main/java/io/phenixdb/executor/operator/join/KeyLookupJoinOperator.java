@@ -127,8 +127,7 @@ public final class KeyLookupJoinOperator implements Operator {
       long[] rowIds = new long[64];
       int count = 0;
       Batch keyRows = Batch.of(current.size(), keys);
-      while (row < current.size() && count < Batch.TARGET_ROWS) {
-        long[] found = anyNull(row) ? new long[0] : reader.lookupAll(index, keyRows, row);
+      for (long[] found : reader.lookupMany(index, keyRows, from)) {
         int needed = count + found.length;
         if (needed > rowIds.length) {
           rowIds = Arrays.copyOf(rowIds, Math.max(needed, rowIds.length * 2));
@@ -156,15 +155,6 @@ public final class KeyLookupJoinOperator implements Operator {
         }
       }
       return kept - start;
-    }
-
-    private boolean anyNull(int position) {
-      for (ColumnVector key : keys) {
-        if (key.isNull(position)) {
-          return true;
-        }
-      }
-      return false;
     }
 
     @Override

@@ -228,4 +228,14 @@ public final class Batch {
     }
     return bytes;
   }
+
+  /** Whether any column is NULL in a row. */
+  public boolean hasNullAt(int row) {
+    for (int i = 0; i < width(); i++) {
+      if (column(i).isNull(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

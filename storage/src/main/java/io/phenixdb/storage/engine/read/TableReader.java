@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,22 @@ public interface TableReader {
    * @param row which row of {@code keys}
    */
   long[] lookupAll(LookupIndex index, Batch keys, int row);
+
+  /**
+   * As {@link #lookupAll} for the keys from one row on, until about a batch of rows is found. A key
+   * with a NULL finds none.
+   *
+   * @return the rows of each key that was looked up, which is at least one
+   */
+  default List<long[]> lookupMany(LookupIndex index, Batch keys, int from) {
+    List<long[]> found = new ArrayList<>();
+    for (int row = from, count = 0; row < keys.size() && count < Batch.TARGET_ROWS; row++) {
+      long[] rowIds = keys.hasNullAt(row) ? new long[0] : lookupAll(index, keys, row);
+      found.add(rowIds);
+      count += rowIds.length;
+    }
+    return found;
+  }
 
   /**
    * Adds the rows of {@link #lookupAll} for each of some keys, which have no NULL, to a set. It may
