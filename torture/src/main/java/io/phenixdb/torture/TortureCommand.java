@@ -91,6 +91,12 @@ final class TortureCommand implements Callable<Integer> {
   private boolean shards;
 
   @Option(
+      names = "--clients",
+      paramLabel = "N",
+      description = "with cluster --shards: further clients that never pause (default: 0)")
+  private int crowd;
+
+  @Option(
       names = "--heap",
       paramLabel = "MIB",
       description = "with soak: each server's heap, a tenth of the data (default: 1024)")
@@ -101,6 +107,10 @@ final class TortureCommand implements Callable<Integer> {
     // Faults are expected here: what the engine says about them is no news.
     ENGINE.setLevel(Level.OFF);
     PrintWriter err = spec.commandLine().getErr();
+    if (crowd < 0 || (crowd > 0 && !(shards && part.equals("cluster")))) {
+      err.println("phenix: --clients must not be negative, and goes with cluster --shards");
+      return 2;
+    }
     if (part.equals("soak")) {
       return soak(err);
     }
@@ -131,7 +141,7 @@ final class TortureCommand implements Callable<Integer> {
     BooleanSupplier isLate = () -> single == null && System.nanoTime() > end;
     List<Campaign> all =
         shards
-            ? List.of(new ShardFaultsCampaign(isLate, parentFolder(), release))
+            ? List.of(new ShardFaultsCampaign(isLate, parentFolder(), release, crowd))
             : Campaigns.of(chosenPart, isLate, release);
     List<Campaign> campaigns =
         all.stream().filter(campaign -> only.isEmpty() || only.contains(campaign.name())).toList();
@@ -268,6 +278,7 @@ final class TortureCommand implements Callable<Integer> {
               ? ""
               : part
                   + (shards ? " --shards" : "")
+                  + (crowd > 0 ? " --clients " + crowd : "")
                   + (release == null ? " " : " --upgrade-from " + release + " "),
           campaign.name(),
           caseSeed);

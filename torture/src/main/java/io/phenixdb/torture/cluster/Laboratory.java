@@ -2,6 +2,7 @@ package io.phenixdb.torture.cluster;
 
 import io.phenixdb.server.demo.LocalCluster;
 import io.phenixdb.server.demo.NodeProcess;
+import io.phenixdb.sqltests.network.Network;
 import io.phenixdb.torture.campaign.Tally;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;

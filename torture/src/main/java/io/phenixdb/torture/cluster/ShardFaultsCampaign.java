@@ -34,6 +34,7 @@ public final class ShardFaultsCampaign implements Campaign {
 
   private final BooleanSupplier isLate;
   private final Path evidence;
+  private final int crowd;
   private final List<String> zones;
   private final @Nullable Path release;
 
@@ -43,13 +44,25 @@ public final class ShardFaultsCampaign implements Campaign {
    * @param isLate whether a case is to end after its current fault
    * @param evidence where a failed case leaves a folder with logs and thread dumps
    * @param release the folder of an earlier release to upgrade from, or null
+   * @param crowd how many further clients commit without pauses
    */
-  public ShardFaultsCampaign(BooleanSupplier isLate, Path evidence, @Nullable Path release) {
-    this(isLate, evidence, release == null ? ZONES : ZONES.subList(0, Laboratory.NODES), release);
+  public ShardFaultsCampaign(
+      BooleanSupplier isLate, Path evidence, @Nullable Path release, int crowd) {
+    this(
+        isLate,
+        evidence,
+        release == null ? ZONES : ZONES.subList(0, Laboratory.NODES),
+        release,
+        crowd);
   }
 
   ShardFaultsCampaign(
-      BooleanSupplier isLate, Path evidence, List<String> zones, @Nullable Path release) {
+      BooleanSupplier isLate,
+      Path evidence,
+      List<String> zones,
+      @Nullable Path release,
+      int crowd) {
+    this.crowd = crowd;
     this.release = release;
     this.isLate = isLate;
     this.evidence = evidence;
@@ -89,7 +102,7 @@ public final class ShardFaultsCampaign implements Campaign {
     try (Laboratory laboratory = new Laboratory(work, setup)) {
       long failedBefore = tally.failed();
       try {
-        new ShardTrial(laboratory, zones, seed, tally).run(faults, isLate);
+        new ShardTrial(laboratory, zones, seed, tally).run(faults, crowd, isLate);
       } catch (Exception e) {
         tally.fail("STUCK", "seed " + seed + ": " + e);
       }

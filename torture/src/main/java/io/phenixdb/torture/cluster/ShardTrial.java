@@ -49,12 +49,15 @@ final class ShardTrial {
   }
 
   /** Injects the faults one by one, until it is late or a check has failed. */
-  void run(List<ShardFault> faults, BooleanSupplier isLate) throws Exception {
+  void run(List<ShardFault> faults, int crowd, BooleanSupplier isLate) throws Exception {
     long failedBefore = tally.failed();
     create();
+    ClusterCounters counters = new ClusterCounters(tally, crowd);
+    atLeader(counters.schema());
     List<String> urls = nodeUrls.stream().map(url -> url + SqlClient.TIMEOUTS).toList();
     history.begin(urls.subList(0, LIST_WRITERS), urls.subList(LIST_WRITERS, urls.size()));
     try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tickets, tally, random)) {
+      workload.addCrowd(counters, random);
       for (ShardFault fault : faults) {
         suffer(fault, workload);
         tally.count(fault.text());
@@ -67,6 +70,7 @@ final class ShardTrial {
       history.abandon();
     }
     history.end();
+    await("the counters are checked", () -> counters.check(leaderUrl));
     judge();
   }
 

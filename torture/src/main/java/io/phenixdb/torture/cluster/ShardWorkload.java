@@ -47,6 +47,16 @@ final class ShardWorkload implements AutoCloseable {
     start(laboratory.cluster().url(), this::administer, new Random(seeds.nextLong()));
   }
 
+  /** Starts a client without pauses for each counter. */
+  void addCrowd(ClusterCounters counters, Random seeds) {
+    for (ClusterCounters.Counter counter : counters.all()) {
+      start(
+          laboratory.node(seeds.nextInt(laboratory.size())).url(),
+          (client, _) -> counter.increment(client),
+          new Random(seeds.nextLong()));
+    }
+  }
+
   private void start(String url, Step step, Random random) {
     threads.add(
         Thread.ofPlatform()

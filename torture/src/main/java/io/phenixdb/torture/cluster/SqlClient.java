@@ -2,11 +2,14 @@ package io.phenixdb.torture.cluster;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A connection that runs SQL texts and returns their rows as strings. Confined to one thread. */
@@ -22,6 +25,7 @@ final class SqlClient implements AutoCloseable {
 
   private final String url;
   private final Connection connection;
+  private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
   SqlClient(String url) throws SQLException {
     this.url = url;
@@ -59,6 +63,22 @@ final class SqlClient implements AutoCloseable {
       }
     }
     return rows;
+  }
+
+  /**
+   * Runs a statement with one parameter, which stays prepared. Returns its value, or -1 without a
+   * row.
+   */
+  long number(String sql, int parameter) throws SQLException {
+    PreparedStatement statement = prepared.get(sql);
+    if (statement == null) {
+      statement = connection.prepareStatement(sql);
+      prepared.put(sql, statement);
+    }
+    statement.setInt(1, parameter);
+    try (ResultSet rows = statement.executeQuery()) {
+      return rows.next() ? rows.getLong(1) : -1;
+    }
   }
 
   private static List<String> texts(ResultSet result) throws SQLException {

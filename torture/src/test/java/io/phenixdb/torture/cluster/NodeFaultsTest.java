@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.phenixdb.sqltests.network.Network;
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.phenixdb.sqltests.network.Network;
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,7 @@ class ShardFaultsTest {
     List<ShardFault> faults =
         List.of(new ShardFault.OfNode(Fault.KILLED), ShardFault.Outage.MAJORITY);
 
-    new ShardFaultsCampaign(() -> false, Path.of("target"), List.of("a", "b", "c"), null)
+    new ShardFaultsCampaign(() -> false, Path.of("target"), List.of("a", "b", "c"), null, 1)
         .run(2, faults, work, tally);
 
     assertEquals(List.of(), tally.failures());

@@ -1,10 +1,11 @@
-package io.phenixdb.torture.cluster;
+package io.phenixdb.sqltests.network;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +14,7 @@ import java.util.List;
  * each other by the same names, but each JVM has a file of hosts of its own: for node a, the name
  * of node b means 127.0.a.b, where a {@link Relay} listens. Nodes count from 0. Thread-safe.
  */
-final class Network implements AutoCloseable {
+public final class Network implements AutoCloseable {
   /** Where nodes listen. */
   static final String HOME = "127.0.0.1";
 
@@ -28,7 +29,7 @@ final class Network implements AutoCloseable {
    * @param folder for its files
    * @param ports where the nodes listen for each other
    */
-  Network(Path folder, List<Integer> ports) throws IOException {
+  public Network(Path folder, List<Integer> ports) throws IOException {
     this.folder = folder;
     this.ports = List.copyOf(ports);
     this.ways = new Direction[ports.size()][ports.size()];
@@ -48,7 +49,7 @@ final class Network implements AutoCloseable {
   }
 
   /** Whether this machine has more loopback addresses than one, as Linux and Windows have. */
-  static boolean isPossible() {
+  public static boolean isPossible() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(relay(0, 1)))) {
       return socket.isBound();
     } catch (IOException e) {
@@ -82,18 +83,27 @@ final class Network implements AutoCloseable {
   }
 
   /** Host and port of a node, as all of them know it. */
-  String address(int node) {
+  public String address(int node) {
     return name(node) + ":" + ports.get(node);
   }
 
   /** For the command line of a node's JVM. */
-  String flag(int node) {
+  public String flag(int node) {
     return "-Djdk.net.hosts.file=" + hosts(node);
   }
 
   /** From now on nothing that one node sends reaches another one: neither requests nor answers. */
-  void cut(int from, int to) {
+  public void cut(int from, int to) {
     ways[from][to].setCut(true);
+  }
+
+  /** From now on, all bytes take at least some time from one node to another. */
+  public void delay(Duration time) {
+    for (Direction[] from : ways) {
+      for (Direction way : from) {
+        way.setDelay(time);
+      }
+    }
   }
 
   /**
@@ -101,7 +111,7 @@ final class Network implements AutoCloseable {
    *
    * @param late whether what was sent meanwhile arrives after all; else its connections are ended
    */
-  void heal(boolean late) {
+  public void heal(boolean late) {
     if (!late) {
       relays.forEach(Relay::resetIfCut);
     }

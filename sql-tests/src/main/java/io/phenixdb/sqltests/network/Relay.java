@@ -1,4 +1,4 @@
-package io.phenixdb.torture.cluster;
+package io.phenixdb.sqltests.network;
 
 import java.io.IOException;
 import java.io.InputStream;

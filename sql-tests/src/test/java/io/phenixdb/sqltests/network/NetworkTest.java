@@ -1,4 +1,4 @@
-package io.phenixdb.torture.cluster;
+package io.phenixdb.sqltests.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
