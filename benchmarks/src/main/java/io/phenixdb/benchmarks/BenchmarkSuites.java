@@ -29,7 +29,9 @@ import io.phenixdb.benchmarks.remote.ServerBenchmark;
 import io.phenixdb.benchmarks.remote.ShardBalancingBenchmark;
 import io.phenixdb.benchmarks.remote.ShardClusterBenchmark;
 import io.phenixdb.benchmarks.remote.ShardCostBenchmark;
+import io.phenixdb.benchmarks.remote.ShardDelayBenchmark;
 import io.phenixdb.benchmarks.remote.ShardFailoverBenchmark;
+import io.phenixdb.benchmarks.remote.ShardIdleBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -171,6 +173,8 @@ public final class BenchmarkSuites {
             List.of(
                 new ShardsBenchmark(),
                 new ShardCostBenchmark(),
+                new ShardDelayBenchmark(),
+                new ShardIdleBenchmark(),
                 new ShardFailoverBenchmark(),
                 new ShardClusterBenchmark(),
                 new ShardBalancingBenchmark(),

@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.remote;
 
 import io.phenixdb.benchmarks.measure.Goal;
+import io.phenixdb.benchmarks.suite.Workbench;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import org.postgresql.PGConnection;
 
 /** The tables and clients of {@link ShardCostBenchmark} on one server. Confined to one thread. */
 final class ShardWork implements AutoCloseable {
-  private static final int CLIENTS = 32;
+
   private static final int COPIED_ROWS = 50_000;
 
   /** A kind of transaction, and how many times one node's CPU time a cluster may take for it. */
@@ -77,13 +78,14 @@ final class ShardWork implements AutoCloseable {
   private final Map<Kind, Long> done = new EnumMap<>(Kind.class);
   private long copiedRows;
 
-  /** Creates the tables, which are distributed unless {@code shards} is 0. */
-  ShardWork(DatabaseServer server, Path folder, int shards, int accounts) throws SQLException {
+  /** Creates the tables. */
+  ShardWork(DatabaseServer server, Workbench bench, boolean sharded)
+      throws SQLException, IOException {
     this.server = server;
-    this.folder = folder;
-    this.accounts = accounts;
+    this.folder = bench.newDirectory("scripts");
+    this.accounts = bench.scale().isQuick() ? 2_000 : 100_000;
     this.connection = DriverManager.getConnection(server.url());
-    String distributed = shards == 0 ? "" : " DISTRIBUTED BY (id)";
+    String distributed = sharded ? " DISTRIBUTED BY (id)" : "";
     try (Statement statement = connection.createStatement()) {
       for (String table :
           List.of(
@@ -98,19 +100,21 @@ final class ShardWork implements AutoCloseable {
   }
 
   /** Runs transactions of one kind for some time, and returns their number. */
-  long run(Kind kind, int seconds) throws IOException, SQLException, InterruptedException {
-    long count = kind == Kind.COPY ? copy(seconds) : pgbench(kind, seconds);
+  long run(Kind kind, int clients, int seconds)
+      throws IOException, SQLException, InterruptedException {
+    long count = kind == Kind.COPY ? copy(seconds) : pgbench(kind, clients, seconds);
     done.merge(kind, count, Long::sum);
     return count;
   }
 
-  private long pgbench(Kind kind, int seconds) throws IOException, InterruptedException {
+  private long pgbench(Kind kind, int clients, int seconds)
+      throws IOException, InterruptedException {
     Path script = Files.writeString(folder.resolve(kind + ".sql"), kind.script);
     List<String> options =
         List.of(
             "--no-vacuum",
             "--protocol=prepared",
-            "--client=" + CLIENTS,
+            "--client=" + clients,
             "--time=" + seconds,
             "--define=accounts=" + accounts,
             "--file=" + script);
