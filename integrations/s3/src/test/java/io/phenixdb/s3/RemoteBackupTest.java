@@ -5,15 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.s3.TestStore.Fault;
+import io.phenixdb.storage.database.backup.BackupLocation;
+import io.phenixdb.storage.database.backup.ReceivedBackup;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.tier.RemoteStore;
 import io.phenixdb.storage.tier.RemoteStores;
 import io.phenixdb.storage.tier.StoredImage;
+import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,5 +164,46 @@ class RemoteBackupTest {
     assertEquals(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
         database.fails("BACKUP DATABASE TO '" + place + "-full'").state());
+  }
+
+  @Test
+  void theFilesThatAnotherNodeSendsAreUploaded() throws IOException {
+    Path sent = folder.resolve("sent");
+    database.run("BACKUP DATABASE TO '" + sent + "'");
+    List<String> received =
+        BackupLocation.use(
+            new LocalDisk(), place, server.options(), (disk, root) -> receive(sent, disk, root));
+    assertTrue(received.stream().anyMatch(name -> name.endsWith(".seg")));
+    database.run("BACKUP VERIFY '" + place + "'");
+    assertEquals(database.rows(SUM), restored("received", ""));
+  }
+
+  /** Passes on the files of a local backup, and returns their names. */
+  private static List<String> receive(Path sent, Disk disk, Path root) {
+    Encryption none = Encryption.found(new LocalDisk(), sent, "", false);
+    try (ReceivedBackup backup = new ReceivedBackup(none, disk, root, (_, _) -> {});
+        Stream<Path> files = Files.walk(sent)) {
+      List<String> names =
+          files.filter(Files::isRegularFile).map(file -> sent.relativize(file).toString()).toList();
+      for (String name : names) {
+        backup.write(name, 0, Files.readAllBytes(sent.resolve(name)), true);
+      }
+      backup.complete();
+      return names;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void backupsWithShardsGrowAndAreRestored() throws IOException {
+    database.run("ALTER DATABASE ADD SHARDS 2", "ALTER TABLE event SET DISTRIBUTED BY (id)");
+    for (int kind = 0; kind < 2; kind++) {
+      database.run(
+          "DELETE FROM event WHERE kind = " + kind,
+          "BACKUP DATABASE TO '" + place + "'",
+          "BACKUP VERIFY '" + place + "'");
+      assertEquals(database.rows(SUM), restored("sharded" + kind, ""));
+    }
   }
 }

@@ -55,7 +55,8 @@ final class BackupFile {
    *     0A000 when a newer release wrote it, XX001 when it is damaged
    */
   static BackupContents read(Disk disk, Path folder) {
-    if (!disk.exists(folder)) {
+    // In an object store, the folder of a shard is only a prefix of names.
+    if (!exists(disk, folder) && !disk.exists(folder)) {
       throw new DatabaseException(SqlState.UNDEFINED_FILE, "there is no backup in " + folder);
     }
     Path file = folder.resolve(NAME);
