@@ -1,7 +1,5 @@
 package io.phenixdb.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -313,7 +311,9 @@ final class LocalNodes implements AutoCloseable {
       try {
         return run(node, "SELECT COUNT(*) FROM " + table) == count;
       } catch (DatabaseException e) {
-        assertEquals(SqlState.UNDEFINED_TABLE, e.state()); // Not there yet.
+        if (e.state() != SqlState.UNDEFINED_TABLE) {
+          throw e;
+        }
         return false;
       }
     });

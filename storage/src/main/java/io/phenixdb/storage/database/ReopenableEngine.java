@@ -1,7 +1,9 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.EngineSettings;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -16,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An engine whose database can be closed and replaced while sessions use it. Transactions of the
- * old database fail with 40001, and calls made in between wait for the new one. Thread-safe; only
- * one thread replaces the database.
+ * old database get a second to finish and then fail with 40001, and calls made in between wait for
+ * the new one. Thread-safe; only one thread replaces the database.
  */
 final class ReopenableEngine extends ForwardingEngine {
   private static final long PATIENCE_SECONDS = 30;
   private static final long LOOK_NANOS = 5_000_000;
+  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final List<Consumer<StorageEngine>> registrations = new ArrayList<>();
   private final EngineSettings settings;
@@ -97,6 +100,18 @@ final class ReopenableEngine extends ForwardingEngine {
     }
   }
 
+  @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly) {
+    return call(engine -> {
+      if (current.retired) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "this node is reopening its database; run the transaction again");
+      }
+      return engine.begin(isolation, readOnly);
+    });
+  }
+
   /** Closes the database, for another one to take its place; nothing works on its files then. */
   void retire() {
     Opening old = current;
@@ -105,6 +120,11 @@ final class ReopenableEngine extends ForwardingEngine {
         return;
       }
       old.retired = true;
+    }
+    long end = System.nanoTime() + GRACE_NANOS;
+    while ((old.calls.get() > 0 || old.database.state().snapshots().size() > 0)
+        && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(LOOK_NANOS);
     }
     old.database.retire();
     while (old.calls.get() > 0) {
