@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -30,23 +31,23 @@ final class Gate implements ServerInterceptor {
   private static final String NOT_READY = "the log is not ready";
   private static final String LOG = RaftServerProtocolServiceGrpc.SERVICE_NAME;
 
-  private final Map<ByteString, LongConsumer> open = new ConcurrentHashMap<>();
+  private final Map<ByteString, Group> open = new ConcurrentHashMap<>();
 
-  /** By group, the last entries that came on a shared stream. */
-  private final Map<ByteString, CompletableFuture<Void>> writing = new ConcurrentHashMap<>();
+  private record Group(LongConsumer notices, LongPredicate isUnsyncedFrom) {}
 
   /**
    * Lets the requests of a group through from now on.
    *
    * @param listener is told of each notice, and with which entry the leader's log begins
+   * @param isUnsyncedFrom whether the log has an entry, at or after an index, that is not on disk
+   *     yet
    */
-  void open(RaftGroupId group, LongConsumer listener) {
-    open.put(group.toByteString(), listener);
+  void open(RaftGroupId group, LongConsumer listener, LongPredicate isUnsyncedFrom) {
+    open.put(group.toByteString(), new Group(listener, isUnsyncedFrom));
   }
 
   void close(RaftGroupId group) {
     open.remove(group.toByteString());
-    writing.remove(group.toByteString());
   }
 
   @Override
@@ -90,29 +91,14 @@ final class Gate implements ServerInterceptor {
     if (!admits(request)) {
       return CompletableFuture.failedFuture(new IOException(NOT_READY));
     }
-    CompletableFuture<Void> synced = new CompletableFuture<>();
-    if (request.getEntriesCount() > 0) {
-      writing.put(request.getServerRequest().getRaftGroupId().getId(), synced);
-    }
     try {
-      return server.appendEntriesAsync(request).whenComplete((_, _) -> synced.complete(null));
+      return server.appendEntriesAsync(request);
     } catch (IOException e) {
-      synced.complete(null);
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  /**
-   * A leader repeats the entries of a stream that has ended. Ratis would acknowledge them unsynced.
-   */
-  private boolean mayRepeatUnsynced(Object message, ByteString group) {
-    return message instanceof AppendEntriesRequestProto request
-        && request.getEntriesCount() > 0
-        && writing.get(group) instanceof CompletableFuture<Void> synced
-        && !synced.isDone();
-  }
-
-  private boolean admits(Object message) {
+  boolean admits(Object message) {
     RaftRpcRequestProto request =
         switch (message) {
           case AppendEntriesRequestProto entries -> entries.getServerRequest();
@@ -123,11 +109,16 @@ final class Gate implements ServerInterceptor {
     if (request == null) {
       return true;
     }
-    LongConsumer notices = open.get(request.getRaftGroupId().getId());
-    if (notices != null && message instanceof InstallSnapshotRequestProto notice) {
-      notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());
+    if (!(open.get(request.getRaftGroupId().getId()) instanceof Group group)) {
+      return false;
     }
-    return notices != null && !mayRepeatUnsynced(message, request.getRaftGroupId().getId());
+    if (message instanceof InstallSnapshotRequestProto notice) {
+      group.notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());
+    }
+    // A leader repeats entries when a stream ends. Ratis would acknowledge them before their sync.
+    return !(message instanceof AppendEntriesRequestProto append
+        && append.getEntriesCount() > 0
+        && group.isUnsyncedFrom.test(append.getEntries(0).getIndex()));
   }
 
   private static void refuse(ServerCall<?, ?> call) {

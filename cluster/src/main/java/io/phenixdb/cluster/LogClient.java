@@ -107,6 +107,18 @@ final class LogClient {
             client, self, calls.incrementAndGet(), membership.begun().group(group), false));
   }
 
+  /** Whether it has an entry at or after an index that is not on disk yet; true while it closes. */
+  boolean isUnsyncedFrom(long index) {
+    try {
+      var log = division().getRaftLog();
+      return log.getLastEntryTermIndex() instanceof TermIndex last
+          && last.getIndex() >= index
+          && last.getIndex() > log.getFlushIndex();
+    } catch (IOException | IllegalStateException closing) {
+      return true;
+    }
+  }
+
   /** Whether it takes no entries any more. */
   boolean isClosed() {
     try {

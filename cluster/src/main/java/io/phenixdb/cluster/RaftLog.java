@@ -187,7 +187,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       opened.begin(membership.begun());
     }
     spare.keep();
-    server.gate().open(opened.group(), machine::noticed);
+    server.gate().open(opened.group(), machine::noticed, opened::isUnsyncedFrom);
     return opened;
   }
 

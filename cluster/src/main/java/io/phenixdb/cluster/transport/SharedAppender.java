@@ -145,7 +145,6 @@ final class SharedAppender extends GrpcLogAppender {
 
     /** Null if the attachment ends instead. */
     @Nullable AppendEntriesRequestProto heartbeat() {
-
       return request(true);
     }
 

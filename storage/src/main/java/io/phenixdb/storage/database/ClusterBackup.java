@@ -66,7 +66,6 @@ record ClusterBackup(ClusterShardSet shards) {
 
   BackupReport write(String location, BackupProgress progress) {
     first().checkWritable();
-
     int count = shards.count();
     List<BackupReport> reports = new ArrayList<>();
     BackupReport report =

@@ -26,7 +26,6 @@ final class RemoteBranch implements Branch {
   private final int shard;
   private final Conversation conversation;
   private final BranchService service;
-
   private final Supplier<CatalogVersion> catalog;
 
   private boolean begun;
@@ -40,7 +39,6 @@ final class RemoteBranch implements Branch {
     this.shard = shard;
     this.conversation = conversation;
     this.service = conversation.service(BranchService.class);
-
     this.catalog = catalog;
     this.begun = begun;
   }

@@ -93,8 +93,7 @@ final class RequestBatches<R, Q, A> {
         batch.forEach(waiter -> waiter.answer.complete(null));
       }
       if (batch.size() > 1) {
-        // On a busy machine the sessions then run first, and their next requests join the next
-        // batch.
+        // On a busy machine the sessions run first, and their requests join the next batch.
         Thread.yield();
       }
     }
