@@ -1,8 +1,12 @@
 package io.phenixdb.torture.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.shard.distributed.CommitProtocol;
 import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.CommitQueue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the calls of one commit from its coordinator to a shard's leader. Confined to one thread.
@@ -12,7 +16,7 @@ final class SimulatedBranch implements CommitProtocol.Participant {
   private final String coordinator;
   private final SimulatedShard shard;
   private CompletableFuture<Void> applied = new CompletableFuture<>();
-  private long timestamp;
+  private CommitQueue.@Nullable Ticket ticket;
 
   SimulatedBranch(SimulatedNodes nodes, String coordinator, SimulatedShard shard) {
     this.nodes = nodes;
@@ -32,30 +36,29 @@ final class SimulatedBranch implements CommitProtocol.Participant {
 
   @Override
   public CompletableFuture<CommitProtocol.Vote> vote(long intentId) {
-    return call(reply ->
-            shard.lock(least -> {
-              timestamp = least;
+    return call(
+            reply -> {
+              ticket = shard.propose();
               reply.run();
-            }))
+            })
         .thenApply(_ -> vote());
   }
 
   @Override
   public CompletableFuture<Void> log(Intent intent) {
-    return call(reply -> applied = shard.log(intent.timestamp(), intent, reply));
+    return call(reply -> applied = shard.log(requireNonNull(ticket), intent, reply));
   }
 
   @Override
   public CompletableFuture<CommitProtocol.Logging> voteAndLog(CommitProtocol.Agreement others) {
     CompletableFuture<Void> logged = new CompletableFuture<>();
     Runnable signal = () -> nodes.signal(shard.leader(), coordinator, () -> logged.complete(null));
-    return call(reply ->
-            shard.lock(least -> {
-              timestamp = least;
-              Intent intent = others.with(shard(), vote()).intent();
-              applied = shard.log(intent.timestamp(), intent, signal);
+    return call(
+            reply -> {
+              ticket = shard.propose();
+              applied = shard.log(ticket, others.with(shard(), vote()).intent(), signal);
               reply.run();
-            }))
+            })
         .thenApply(_ -> new CommitProtocol.Logging(others.with(shard(), vote()).intent(), logged));
   }
 
@@ -70,7 +73,7 @@ final class SimulatedBranch implements CommitProtocol.Participant {
   }
 
   private CommitProtocol.Vote vote() {
-    return new CommitProtocol.Vote(timestamp, 0, 0);
+    return new CommitProtocol.Vote(requireNonNull(ticket).timestamp(), 0, 0);
   }
 
   private CompletableFuture<Void> call(SimulatedNodes.Task task) {

@@ -3,19 +3,19 @@ package io.phenixdb.torture.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.cluster.balance.ShardState;
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.shard.replication.ApplyQueue;
+import io.phenixdb.storage.shard.replication.GroupCommitDelay;
 import io.phenixdb.storage.shard.replication.Intent;
-import java.util.ArrayDeque;
+import io.phenixdb.storage.transaction.CommitQueue;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of a shard: a sequencer lock, a Raft log with one entry in flight, and the real {@link
- * ApplyQueue}. Confined to one thread.
+ * The leader of a shard, with the real {@link CommitQueue}, {@link GroupCommitDelay} and {@link
+ * ApplyQueue}. Its Raft log has one entry in flight, as with small commits. Confined to one thread.
  */
 final class SimulatedShard {
   /** How long a decision waits for another record, with which it can share an entry. */
@@ -24,18 +24,20 @@ final class SimulatedShard {
   /** How far ahead a leader logs the ceiling of its snapshots. */
   private static final double CEILING_MICROS = 300_000;
 
+  /** A timestamp is a microsecond and the number of the shard that has proposed it. */
+  private static final long TIMESTAMPS_PER_MICRO = ShardMap.MAX_SHARDS + 1;
+
   private final SimulatedNodes nodes;
   private final ShardState placement;
+  private final CommitQueue queue = new CommitQueue();
+  private final GroupCommitDelay delay = new GroupCommitDelay();
   private final ApplyQueue applying = new ApplyQueue();
-
-  /** The holder of the lock, then those who wait for it. */
-  private final Deque<Runnable> lockers = new ArrayDeque<>();
 
   private List<Runnable> nextEntry = new ArrayList<>();
   private boolean inFlight;
   private double ceilingMicros;
   private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
-  private long loggedTimestamp;
+  private long clockMicros;
   private long appliedTimestamp;
 
   SimulatedShard(SimulatedNodes nodes, ShardState placement) {
@@ -68,32 +70,35 @@ final class SimulatedShard {
     }
   }
 
-  /** Locks the sequencer, and gives the least timestamp at which the shard can commit. */
-  void lock(LongConsumer vote) {
-    lockers.add(() -> vote.accept(loggedTimestamp + 1));
-    if (lockers.size() == 1) {
-      lockers.element().run();
-    }
+  /** Enters a commit into the queue. */
+  CommitQueue.Ticket propose() {
+    clockMicros = Math.max(clockMicros + 1, (long) nodes.time().nowMicros());
+    return requireNonNull(
+        queue.tryEnter(
+            () -> clockMicros * TIMESTAMPS_PER_MICRO + number(),
+            turns -> nodes.time().after(0, turns)));
   }
 
   void commitAlone(Runnable applied) {
-    lock(timestamp -> {
-      var unused = log(timestamp, null, () -> {}).thenRun(applied);
-    });
+    var unused = log(propose(), null, () -> {}).thenRun(applied);
   }
 
-  /** Logs a commit and unlocks. The future completes when the commit is applied. */
-  CompletableFuture<Void> log(long timestamp, @Nullable Intent intent, Runnable logged) {
+  /** Logs a commit in its turn. The future completes when the commit is applied. */
+  CompletableFuture<Void> log(CommitQueue.Ticket ticket, @Nullable Intent intent, Runnable logged) {
     CompletableFuture<Void> applied = new CompletableFuture<>();
-    loggedTimestamp = timestamp;
-    replicate(() -> {
-      applying.add(intent, applied, () -> apply(timestamp, applied));
-      logged.run();
-    });
-    lockers.remove();
-    if (!lockers.isEmpty()) {
-      nodes.time().after(0, lockers.element());
-    }
+    long timestamp = intent == null ? ticket.timestamp() : intent.timestamp();
+    clockMicros = Math.max(clockMicros, timestamp / TIMESTAMPS_PER_MICRO);
+    queue.place(
+        ticket,
+        timestamp,
+        () -> {
+          delay.arrived();
+          replicate(() -> {
+            applying.add(intent, applied, () -> apply(timestamp, applied));
+            logged.run();
+          });
+          queue.leave(ticket);
+        });
     return applied;
   }
 
@@ -116,15 +121,29 @@ final class SimulatedShard {
         .after(
             SHARING_MICROS,
             () -> {
-              if (!inFlight && !entry.isEmpty()) {
-                sendEntry();
+              if (!entry.isEmpty()) {
+                sendWhenDue();
               }
             });
   }
 
   private void replicate(Runnable committed) {
     nextEntry.add(committed);
-    if (!inFlight) {
+    sendWhenDue();
+  }
+
+  private long nowNanos() {
+    return Math.round(nodes.time().nowMicros() * 1000);
+  }
+
+  private void sendWhenDue() {
+    if (inFlight || nextEntry.isEmpty()) {
+      return;
+    }
+    long remainingNanos = delay.remainingNanos(nowNanos());
+    if (remainingNanos > 0) {
+      nodes.time().after(remainingNanos / 1000.0, this::sendWhenDue);
+    } else {
       sendEntry();
     }
   }
@@ -132,16 +151,17 @@ final class SimulatedShard {
   private void sendEntry() {
     List<Runnable> entry = nextEntry;
     nextEntry = new ArrayList<>();
-    inFlight = !entry.isEmpty();
-    if (inFlight) {
-      nodes.replicate(
-          leader(),
-          placement.voters(),
-          () -> {
-            entry.forEach(Runnable::run);
-            entry.clear();
-            sendEntry();
-          });
-    }
+    inFlight = true;
+    delay.sent(nowNanos());
+    nodes.replicate(
+        leader(),
+        placement.voters(),
+        () -> {
+          delay.returned(nowNanos());
+          entry.forEach(Runnable::run);
+          entry.clear();
+          inFlight = false;
+          sendWhenDue();
+        });
   }
 }

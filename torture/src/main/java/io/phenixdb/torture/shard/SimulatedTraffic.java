@@ -4,22 +4,17 @@ import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.shard.distributed.CommitProtocol;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Clients that each run one transaction after the other. Keys go through the real hash and shard
  * map, and commits through the real {@link CommitProtocol}. Used for one run.
  */
 final class SimulatedTraffic {
-  /** The calls of an update to a remote branch: begin, look up, lock and write. */
-  private static final int UPDATE_CALLS = 4;
-
-  /** Those, and the commit's: three, or two for the half of the branches that lock last. */
-  static final double CALLS_PER_REMOTE_BRANCH = UPDATE_CALLS + 2.5;
+  /** The write, the vote with the request to log, and the decision. */
+  static final int CALLS_PER_REMOTE_BRANCH = 3;
 
   /** Of each client on average; the first third warms up. */
   private static final int TRANSACTIONS = 45;
@@ -111,8 +106,7 @@ final class SimulatedTraffic {
   /** The leader of the first row coordinates. */
   private void transfer(SimulatedShard first, SimulatedShard second, Runnable done) {
     String home = first.leader();
-    List<SimulatedShard> participants =
-        Stream.of(first, second).sorted(Comparator.comparingInt(SimulatedShard::number)).toList();
+    List<SimulatedShard> participants = List.of(first, second);
     SimulatedNodes.Task commit =
         first.equals(second)
             ? first::commitAlone
@@ -121,21 +115,14 @@ final class SimulatedTraffic {
         () ->
             nodes.request(
                 home,
-                reply -> update(home, second, UPDATE_CALLS, reply),
+                reply ->
+                    nodes.call(home, second.leader(), read -> readInSnapshot(second, read), reply),
                 () -> nodes.request(home, commit, done));
     nodes.request(home, reply -> readInSnapshot(first, reply), credit);
   }
 
   private void readInSnapshot(SimulatedShard shard, Runnable done) {
     shard.awaitSnapshot(() -> nodes.fetchRow(done));
-  }
-
-  private void update(String home, SimulatedShard shard, int calls, Runnable done) {
-    if (calls == 0) {
-      readInSnapshot(shard, done);
-    } else {
-      nodes.call(home, shard.leader(), Runnable::run, () -> update(home, shard, calls - 1, done));
-    }
   }
 
   private void commitJointly(String home, List<SimulatedShard> participants, Runnable done) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * next. They are waited for at most as long as a round takes, from the end of the last one. A
  * single writer therefore never waits. Guarded by its log.
  */
-final class GroupCommitDelay {
+public final class GroupCommitDelay {
   private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** The newest round has this fraction of the weight in the mean. */
@@ -25,12 +25,12 @@ final class GroupCommitDelay {
   private long dueNanos;
 
   /** A writer has proposed a commit. */
-  void arrived() {
+  public void arrived() {
     waiting++;
   }
 
   /** An entry leaves with the commits so far. */
-  void sent(long nowNanos) {
+  public void sent(long nowNanos) {
     carried = waiting;
     waiting = 0;
     inFlight = true;
@@ -38,7 +38,7 @@ final class GroupCommitDelay {
   }
 
   /** A record of that entry has come back. Called before its writer can propose again. */
-  void returned(long nowNanos) {
+  public void returned(long nowNanos) {
     if (inFlight) {
       inFlight = false;
       expected = carried + waiting;
@@ -53,7 +53,7 @@ final class GroupCommitDelay {
   }
 
   /** How much longer the next entry waits; 0 if it goes now. */
-  long remainingNanos(long nowNanos) {
+  public long remainingNanos(long nowNanos) {
     return isComplete() ? 0 : Math.max(0, dueNanos - nowNanos);
   }
 }
