@@ -68,11 +68,13 @@ final class Gate implements ServerInterceptor {
         if (refused) {
           return;
         }
-        refused = !admits(message);
-        if (refused) {
-          refuse(call);
-        } else {
-          super.onMessage(message);
+        synchronized (lockFor(message)) {
+          refused = !admits(message);
+          if (refused) {
+            refuse(call);
+          } else {
+            super.onMessage(message);
+          }
         }
       }
 
@@ -88,14 +90,24 @@ final class Gate implements ServerInterceptor {
   /** Passes on a request of a shared stream. */
   CompletableFuture<AppendEntriesReplyProto> append(
       AppendEntriesRequestProto request, RaftServer server) {
-    if (!admits(request)) {
-      return CompletableFuture.failedFuture(new IOException(NOT_READY));
+    synchronized (lockFor(request)) {
+      try {
+        return admits(request)
+            ? server.appendEntriesAsync(request)
+            : CompletableFuture.failedFuture(new IOException(NOT_READY));
+      } catch (IOException e) {
+        return CompletableFuture.failedFuture(e);
+      }
     }
-    try {
-      return server.appendEntriesAsync(request);
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+  }
+
+  /** Two streams can bring the same entries, so a group admits and appends them in one step. */
+  private Object lockFor(Object message) {
+    return message instanceof AppendEntriesRequestProto append
+            && append.getEntriesCount() > 0
+            && open.get(append.getServerRequest().getRaftGroupId().getId()) instanceof Group group
+        ? group
+        : message;
   }
 
   boolean admits(Object message) {
