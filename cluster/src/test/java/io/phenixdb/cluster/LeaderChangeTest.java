@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -14,8 +16,10 @@ import io.phenixdb.storage.engine.PointReader;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.table.state.HybridClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Tag;
@@ -149,6 +153,7 @@ class LeaderChangeTest {
       run(current, "SET statement_timeout = '1s'");
       LocalNodes.waitUntil(() -> state(current, "SELECT COUNT(*) FROM cart").equals("57014"));
       LocalNodes.waitUntil(() -> state(current, "UPDATE cart SET id = id + 9").equals("57014"));
+
       assertEquals(3, run(stale, "SELECT COUNT(*) FROM cart"));
     }
   }
@@ -164,6 +169,43 @@ class LeaderChangeTest {
       nodes.close((leader + 1) % 3);
       nodes.close((leader + 2) % 3);
       assertEquals("25006", state(late, "SET require_leader = on"));
+    }
+  }
+
+  @Test
+  void batchesAndCommandsTimeOutWhileAShardHasNoLeader() throws IOException {
+    try (LocalNodes nodes = new LocalNodes(folder, 5, 4096)) {
+      nodes.useElectionMillis(2_000);
+      nodes.openTogether(0, 1, 2, 3, 4);
+      nodes.write("ALTER DATABASE ADD SHARDS 1");
+      nodes.write("CREATE TABLE cart (id INT PRIMARY KEY) DISTRIBUTED BY (id)");
+      int leader = nodes.leader();
+      Session session = connect(nodes, "SET statement_timeout = '1s'");
+      List<String> voters = nodes.database(leader).engine().shards().replicas(1);
+      IntStream.range(0, 5)
+          .filter(node -> node != leader && voters.contains(nodes.address(node).id()))
+          .limit(2)
+          .forEach(nodes::close);
+      LocalNodes.waitUntil(() -> state(session, "SELECT SUM(id) FROM cart").equals("57014"));
+
+      Path file = Files.writeString(folder.resolve("cart.csv"), "1\n2\n");
+      for (String sql :
+          List.of(
+              "EXPLAIN ANALYZE SELECT SUM(id) FROM cart",
+              "COPY cart FROM '" + file + "'",
+              "CREATE INDEX ON cart (id)",
+              "TRUNCATE cart",
+              "CREATE TABLE other (id INT)")) {
+        assertEquals("57014", state(session, sql), sql);
+      }
+      try (var insert = session.prepare("INSERT INTO cart VALUES (?)")) {
+        assertEquals(
+            "57014",
+            assertThrows(
+                    BatchFailure.class, () -> insert.executeBatch(List.of(List.of(1), List.of(2))))
+                .failure()
+                .code());
+      }
     }
   }
 }

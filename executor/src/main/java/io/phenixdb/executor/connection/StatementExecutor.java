@@ -21,6 +21,7 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.LockMode;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -114,7 +115,6 @@ final class StatementExecutor {
 
   /** A step of the open transaction. */
   private <T> T racingWithin(Supplier<T> statement) {
-
     for (int run = 1; ; run++) {
       try {
         return statement.get();
@@ -224,22 +224,30 @@ final class StatementExecutor {
         case ExplainBody explain ->
             stored(
                 plan,
-                services.commands().explain(explain.statement(), parameters, context(statement)),
+                statement.cancellable(() ->
+                    services
+                        .commands()
+                        .explain(explain.statement(), parameters, context(statement))),
                 statement,
                 limits);
         case CommandBody command ->
-            stored(
-                plan,
-                CancelPoint.during(
-                    cancellation::check,
-                    () ->
-                        services.commands().run(command.command(), parameters, context(statement))),
-                statement,
-                limits);
+            stored(plan, run(command, parameters, statement), statement, limits);
       };
     } catch (RuntimeException | Error failure) {
       throw statement.failed(failure);
     }
+  }
+
+  /** A command outside of a transaction has no rollback, so it chooses where it stops. */
+  private Outcome run(CommandBody body, @Nullable Object[] parameters, RunningStatement statement) {
+    Supplier<Outcome> command =
+        () ->
+            CancelPoint.during(
+                statement.activity().cancellation()::check,
+                () -> services.commands().run(body.command(), parameters, context(statement)));
+    return body.placement() == CommandRunner.Placement.OUTSIDE
+        ? command.get()
+        : statement.cancellable(command);
   }
 
   /** Routines may defer triggers, and a session's state must be confirmed before a commit. */
@@ -306,7 +314,7 @@ final class StatementExecutor {
               session.resources().lockWaits().ofWriter(cancellation, turn),
               transactions.eachCommits());
       if (writes && (++runs > RUNS_DURING_MOVES || isCostlyToRepeat(plan))) {
-        lockAhead(plan, unit);
+        RemoteWait.run(cancellation::check, () -> lockAhead(plan, unit));
       }
     }
     return unit;
@@ -421,7 +429,7 @@ final class StatementExecutor {
       if (!valueLists.isEmpty()) {
         statement.track(valueLists.getFirst(), valueLists.size());
       }
-      run.run();
+      RemoteWait.run(cancellation::check, run::run);
       statement.addRows(Arrays.stream(run.counts()).sum());
       statement.succeeded();
       return run.counts();

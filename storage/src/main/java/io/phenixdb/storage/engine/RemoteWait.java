@@ -20,6 +20,16 @@ public final class RemoteWait {
     return ScopedValue.where(CHECK, check).call(read::get);
   }
 
+  /** As {@link #checking}, for work without a result. */
+  public static void run(Runnable check, Runnable work) {
+    ScopedValue.where(CHECK, check).run(work);
+  }
+
+  /** Does work that must reach its outcome even if its statement is cancelled. */
+  public static <T> T uninterruptibly(Supplier<T> work) {
+    return CHECK.isBound() ? checking(() -> {}, work) : work.get();
+  }
+
   /** Throws when there is no more use in waiting. */
   public static void check() {
     if (CHECK.isBound()) {

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.shard.replication.Intent;
@@ -60,6 +61,10 @@ record ClusterCommit(
 
   /** Commits, and returns the timestamp. */
   long run() {
+    return RemoteWait.uninterruptibly(this::commitAll);
+  }
+
+  private long commitAll() {
     Branch first = commit.participants().getFirst();
     if (commit.participants().size() == 1) {
       return commitAlone(first);
