@@ -221,6 +221,12 @@ public interface Transaction extends AutoCloseable {
   @MethodId(-214327957)
   default void connectTo(int[] shards) {}
 
+  /** The oldest revision of the protocol among the nodes that serve some shards. */
+  @MethodId(1384027511)
+  default int revisionOf(int[] shards) {
+    return Since.CURRENT;
+  }
+
   /**
    * Lets an unused read-only transaction take a snapshot up to that old, so that any replica of a
    * shard can serve it.

@@ -38,6 +38,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
@@ -396,6 +397,14 @@ final class ShardedTransaction implements Transaction {
   @Override
   public void connectTo(int[] shards) {
     branches.beginOn(shards);
+  }
+
+  @Override
+  public int revisionOf(int[] shards) {
+    return Arrays.stream(shards)
+        .map(shard -> branches.on(shard).revision())
+        .min()
+        .orElse(Since.CURRENT);
   }
 
   @Override

@@ -21,6 +21,7 @@ final class Fragment {
   private final BiFunction<RunOptions, ExecutionContext, BatchCursor> run;
   private final List<PhysicalPlan> operators;
   private final List<String> settings;
+  private final List<PhysicalPlan.WorkingTable> broadcasts;
   private volatile @Nullable Encoded encoded;
 
   private record Encoded(Catalog catalog, byte[] bytes) {}
@@ -28,12 +29,18 @@ final class Fragment {
   Fragment(CompiledPlan compiled) {
     this.operators = Footprint.operators(compiled.plan());
     this.settings = SessionFacts.settingsOf(compiled.plan());
+    this.broadcasts =
+        operators.stream()
+            .filter(PhysicalPlan.WorkingTable.class::isInstance)
+            .map(PhysicalPlan.WorkingTable.class::cast)
+            .toList();
     this.run = (options, context) -> query(compiled, options, context);
   }
 
   Fragment(CompiledModification compiled) {
     this.operators = Footprint.operators(compiled.plan());
     this.settings = SessionFacts.settingsOf(compiled.plan());
+    this.broadcasts = List.of();
     this.run =
         (_, context) -> Cursors.of(ModificationOutput.of(compiled, context, countReads(context)));
   }
@@ -41,6 +48,11 @@ final class Fragment {
   /** The session's settings that it may read. */
   List<String> settings() {
     return settings;
+  }
+
+  /** The tables whose rows it needs from the coordinator. */
+  List<PhysicalPlan.WorkingTable> broadcasts() {
+    return broadcasts;
   }
 
   /** Its operators, in an order that is the same on every node. */

@@ -62,8 +62,16 @@ final class FragmentCodecs {
 
   private record TypedValue(Value value, DataType type) {}
 
-  /** A constant or parameter in the layout of its type, or the failure to compute one. */
-  sealed interface Value {
+  /** A constant or parameter in the layout of its type, the failure to compute one, or rows. */
+  sealed interface Value
+      permits Value.Null,
+          Value.Whole,
+          Value.Real,
+          Value.Bytes,
+          Value.Vector,
+          Value.Elements,
+          Value.Failure,
+          BroadcastRows {
     @WireName("Null")
     record Null() implements Value {}
 
@@ -110,6 +118,7 @@ final class FragmentCodecs {
     default @Nullable Object boxed() {
       return switch (this) {
         case Null _ -> null;
+        case BroadcastRows rows -> rows;
         case Whole whole -> whole.value();
         case Real real -> real.value();
         case Bytes bytes -> bytes.value();

@@ -21,6 +21,7 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -68,6 +69,11 @@ public final class FragmentDecoder implements ShardTask.Decoder {
             : fragments.get(
                 new Key(ByteBuffer.wrap(message.fragment()), catalog.version()),
                 _ -> compile.get());
+    if (message.parameters().stream().takeWhile(BroadcastRows.class::isInstance).count()
+        != fragment.broadcasts().size()) {
+      throw new DatabaseException(
+          SqlState.DATA_CORRUPTED, "the broadcast rows do not match their plan fragment");
+    }
     return new ReceivedTask(fragment, message);
   }
 
@@ -100,12 +106,15 @@ public final class FragmentDecoder implements ShardTask.Decoder {
 
     @Override
     public BatchCursor open(Transaction branch, int shard) {
+      List<FragmentCodecs.Value> values = message.parameters();
+      int tables = fragment.broadcasts().size();
       StatementResources resources = newResources();
       try {
         ExecutionContext context =
             new ExecutionContext(
                 branch,
-                FragmentParameters.onShard(FragmentCodecs.Value.boxed(message.parameters()), shard),
+                FragmentParameters.onShard(
+                    FragmentCodecs.Value.boxed(values.subList(tables, values.size())), shard),
                 message.statementStart(),
                 message.session().view(),
                 new AbsentSession(null),
@@ -113,6 +122,9 @@ public final class FragmentDecoder implements ShardTask.Decoder {
                 StatementProgress.NONE,
                 resources,
                 message.options().newProfile());
+        for (int i = 0; i < tables; i++) {
+          ((BroadcastRows) values.get(i)).install(fragment.broadcasts().get(i), context);
+        }
         return Cursors.closing(fragment.open(message.options(), context), resources::close);
       } catch (RuntimeException | Error failure) {
         resources.close();

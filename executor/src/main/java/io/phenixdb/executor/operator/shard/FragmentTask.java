@@ -1,5 +1,7 @@
 package io.phenixdb.executor.operator.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -7,18 +9,22 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a fragment, as the coordinator gives it to each shard. In this process it shares
  * the statement's memory, temporary files and cancellation. Thread-safe.
  *
+ * @param broadcasts for other nodes; this one reads the working tables of the coordinator
  * @param coordinator only what any thread may ask of it is used
  */
 record FragmentTask(
     Fragment fragment,
     @Nullable Object[] parameters,
+    List<BroadcastRows> broadcasts,
     RunOptions options,
     ExecutionContext coordinator)
     implements ShardTask {
@@ -42,6 +48,9 @@ record FragmentTask(
                 shared.workers(),
                 options.threads()),
             options.newProfile());
+    for (PhysicalPlan.WorkingTable table : fragment.broadcasts()) {
+      context.setWorkingTable(table.name(), requireNonNull(coordinator.workingTable(table.name())));
+    }
     return fragment.open(options, context);
   }
 
@@ -57,9 +66,11 @@ record FragmentTask(
 
   @Override
   public byte[] encode(Catalog catalog) {
+    List<FragmentCodecs.Value> values = new ArrayList<>(broadcasts);
+    values.addAll(FragmentCodecs.Value.allOf(parameters));
     return new TaskMessage(
             fragment.encode(catalog),
-            FragmentCodecs.Value.allOf(parameters),
+            values,
             options,
             SessionFacts.of(coordinator.session(), fragment.settings()),
             coordinator.statementStart(),

@@ -72,28 +72,30 @@ public final class ShardGatherOperator implements Operator {
   private ShardRuns start(ExecutionContext context, boolean readsAhead) {
     Transaction transaction = context.transaction();
     @Nullable Object[] parameters = FragmentParameters.of(plan.parameters(), values, context);
-    if (!selector.isCurrent(transaction.catalog())) {
-      FragmentTask whole = task(parameters, 1, readsAhead, context);
-      return ShardRuns.start(whole, 1, false, _ -> whole.open(transaction, 0));
+    List<BroadcastRows> broadcasts = BroadcastRows.collect(fragment.broadcasts(), context);
+    if (broadcasts != null && selector.isCurrent(transaction.catalog())) {
+      int[] shards = selector.select(parameters, context);
+      transaction.connectTo(shards);
+      if (broadcasts.isEmpty() || transaction.revisionOf(shards) >= BroadcastRows.REVISION) {
+        RunOptions options = options(Math.max(1, shards.length), readsAhead, context);
+        FragmentTask task = new FragmentTask(fragment, parameters, broadcasts, options, context);
+        assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
+        return ShardRuns.start(
+            task, shards.length, splits(context), part -> transaction.run(shards[part], task));
+      }
     }
-    int[] shards = selector.select(parameters, context);
-    transaction.connectTo(shards);
-    FragmentTask task = task(parameters, Math.max(1, shards.length), readsAhead, context);
-    assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
-    return ShardRuns.start(
-        task, shards.length, splits(context), part -> transaction.run(shards[part], task));
+    FragmentTask whole =
+        new FragmentTask(fragment, parameters, List.of(), options(1, readsAhead, context), context);
+    return ShardRuns.start(whole, 1, false, _ -> whole.open(transaction, 0));
   }
 
   /** The shards share the statement's threads and work memory. */
-  private FragmentTask task(
-      @Nullable Object[] parameters, int shards, boolean readsAhead, ExecutionContext context) {
-    RunOptions options =
-        new RunOptions(
-            narrowings,
-            readsAhead,
-            context.profile() != null,
-            Math.ceilDiv(context.parallelism(), shards),
-            Math.max(StatementResources.MIN_WORK_MEMORY_BYTES, context.workMemoryBytes() / shards));
-    return new FragmentTask(fragment, parameters, options, context);
+  private RunOptions options(int shards, boolean readsAhead, ExecutionContext context) {
+    return new RunOptions(
+        narrowings,
+        readsAhead,
+        context.profile() != null,
+        Math.ceilDiv(context.parallelism(), shards),
+        Math.max(StatementResources.MIN_WORK_MEMORY_BYTES, context.workMemoryBytes() / shards));
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
  * A task as it travels to another node.
  *
  * @param fragment the encoded plan, which is the same for all shards and executions
+ * @param parameters the rows of each working table of the fragment, then its parameters
  * @param timeoutMillis what is left of the statement's time; 0 for no limit
  */
 record TaskMessage(
@@ -39,7 +40,7 @@ record TaskMessage(
     PhysicalPlan plan = FragmentCodecs.ALL.decode(PhysicalPlan.class, fragment, catalog);
     PhysicalPlan query = plan instanceof ModifyPlan.OfTable change ? change.input() : plan;
     for (PhysicalPlan operator : Footprint.operators(query)) {
-      if (!ShardSafety.allowsKind(operator)) {
+      if (!ShardSafety.allowsKind(operator) && !(operator instanceof PhysicalPlan.WorkingTable)) {
         throw new DatabaseException(
             SqlState.DATA_CORRUPTED,
             "a plan fragment has the operator " + operator.getClass().getSimpleName());

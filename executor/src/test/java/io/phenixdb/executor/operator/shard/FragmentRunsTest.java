@@ -61,7 +61,7 @@ class FragmentRunsTest {
       db.run(setting);
       db.assertSplit("Aggregate", "SELECT g, AVG(id), COUNT(*) FROM t GROUP BY g");
       db.assertSplit("Sort", "SELECT id FROM t ORDER BY g DESC, id LIMIT 50");
-      db.assertKept("Join", "SELECT id FROM t JOIN home USING (g) WHERE id % 3 > 0");
+      db.assertPushed("Join", "SELECT id FROM t JOIN home USING (g) WHERE id % 3 > 0");
       db.assertKept("Join", "SELECT COUNT(*) FROM t JOIN t u ON t.g = u.id WHERE t.id % 3 > 0");
     }
     assertEquals(

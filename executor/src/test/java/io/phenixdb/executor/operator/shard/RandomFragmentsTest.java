@@ -38,7 +38,7 @@ query: SELECT a, b, c FROM {input} x {where} {set} SELECT {column}, b, c FROM {i
 query: SELECT a, b, c FROM {input} x WHERE {not} EXISTS (SELECT 1 FROM {input} y WHERE {join})
 query: SELECT a, b, c FROM {input} x WHERE a {not} IN (SELECT y.a FROM {input} y WHERE y.{test})
 query: SELECT b a, a b, (SELECT CAST(COUNT(*) AS INT) FROM {table} y WHERE {join}) c FROM {input} x {where}
-table: by_a | also_by_a | by_b | by_both | copied
+table: by_a | also_by_a | by_b | by_both | copied | tiny
 key: {side}.a | {side}.a | x.a / 2 | COALESCE(x.a, y.a)
 join: {equality} | {equality} | {equality} AND {side}.{test}
 equality: x.a = y.{column} | x.a = y.a AND x.b = y.b | x.a = y.b AND x.b = y.a | x.a IS NOT DISTINCT FROM y.a
@@ -90,6 +90,7 @@ digit: 0 | 1 | 2 | 3 | 4 | 5 | 6
       fill(db, "by_b", "BY (b)", random);
       fill(db, "by_both", "BY (a, b)", random);
       fill(db, "copied", "REPLICATED", random);
+      db.run("CREATE TABLE tiny AS SELECT * FROM by_a WHERE id < 3"); // It is broadcast.
       for (int i = 0; i < queries; i++) {
         String sql = expand("SELECT * FROM ({query}) q ORDER BY a, b, c", depth, random);
         String heading = db.answer(sql).getFirst();

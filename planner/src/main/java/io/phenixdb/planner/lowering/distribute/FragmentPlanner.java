@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FragmentPlanner {
   private final PlanningContext context;
+  private final BroadcastInputs broadcasts = new BroadcastInputs();
 
   /** A subquery that stands in several places has to remain one object. */
   private final Map<PhysicalPlan, Expression> subqueries = new IdentityHashMap<>();
@@ -70,9 +71,13 @@ public final class FragmentPlanner {
   }
 
   private @Nullable ShardGather inShard(ModifyPlan plan) {
-    return plan instanceof ModifyPlan.OfTable change
-            && ModificationFragment.isConfinedToShard(change, context.catalog())
-        ? ModificationFragment.of(change, place(change.input()), context)
+    if (!(plan instanceof ModifyPlan.OfTable change
+        && ModificationFragment.isConfinedToShard(change, context.catalog()))) {
+      return null;
+    }
+    Placement input = place(change.input());
+    return BroadcastInputs.namesIn(input.plan()).findAny().isEmpty()
+        ? ModificationFragment.of(change, input, context)
         : null;
   }
 
@@ -84,7 +89,7 @@ public final class FragmentPlanner {
   }
 
   private PhysicalPlan gather(PhysicalPlan fragment, Placement source) {
-    return FragmentBuilder.gather(fragment, source.routes(), context);
+    return broadcasts.before(FragmentBuilder.gather(fragment, source.routes(), context));
   }
 
   private Expression withSubqueriesCut(Expression expression) {
@@ -123,10 +128,25 @@ public final class FragmentPlanner {
           OperatorCopy.withInputs(plan, inputs.stream().map(Placement::plan).toList());
       placed = ShardSafety.allows(joined) ? inShards(joined, inputs) : withPartOfFilter(joined);
     }
+    if (placed == null
+        && (plan instanceof PhysicalPlan.HashJoin || plan instanceof PhysicalPlan.NestedLoopJoin)) {
+      placed = withBroadcast(plan, inputs.getFirst(), inputs.getLast());
+    }
     return placed != null
         ? placed
         : Placement.atCoordinator(
             OperatorCopy.withInputs(plan, inputs.stream().map(this::gathered).toList()));
+  }
+
+  /** A join in the shards of its left input, which get all rows of the right one; or null. */
+  private @Nullable Placement withBroadcast(PhysicalPlan join, Placement left, Placement right) {
+    if (!BroadcastInputs.pays(left, right, context.catalog().sharding().map().count())
+        || !ShardSafety.allows(join)) {
+      return null;
+    }
+    Placement copy = broadcasts.add(gathered(right));
+    return inShards(
+        OperatorCopy.withInputs(join, List.of(left.plan(), copy.plan())), List.of(left, copy));
   }
 
   /** The placement of an operator whose inputs can run in the shards; null to gather them. */

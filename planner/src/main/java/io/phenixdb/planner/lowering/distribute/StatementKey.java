@@ -79,6 +79,7 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
               PhysicalPlan.Apply _,
               AdaptivePlan _,
               PhysicalPlan.WorkingTable _,
+              PhysicalPlan.WithQueries _,
               PhysicalPlan.SetOperation _ ->
               true;
           default -> ShardSafety.allowsKind(plan);

@@ -10,9 +10,11 @@ import java.util.List;
  *
  * <p>The fragment's parameters are those of the statement, then {@code values} in reverse order,
  * then the number of the shard. A fragment also gives the right rows when it runs once over whole
- * tables as shard 0, which is what happens if a distribution has changed since planning.
+ * tables as shard 0, which is what happens if a distribution has changed since planning, or if its
+ * working tables cannot be sent.
  *
- * @param input the fragment; it has no subqueries
+ * @param input the fragment; it has no subqueries, and its working tables are broadcast to the
+ *     shards
  * @param sources the tables of which each shard reads its own rows; at least one
  * @param parameters positions of the statement's parameters that the fragment and the routes read
  * @param values what the coordinator computes for the fragment before it starts
