@@ -9,6 +9,7 @@ Statement AlterDatabaseTail(Span s) :
     final SqlNode drained;
     final boolean ifNone;
     final int number;
+    final int other;
     final SqlIdentifier setting;
     final SqlNode value;
     final SqlIdentifier database;
@@ -20,11 +21,14 @@ Statement AlterDatabaseTail(Span s) :
 |
     LOOKAHEAD({ getToken(1).kind == ADD && getToken(2).image.equalsIgnoreCase("SHARDS") })
     <ADD> SimpleIdentifier() ifNone = IfNotExists() number = UnsignedIntLiteral()
-    { return new AlterShards(s.end(this), ifNone ? AlterShards.Action.ADD_IF_NONE : AlterShards.Action.ADD, number); }
+    { return new AlterShards(s.end(this), ifNone ? AlterShards.Action.ADD_IF_NONE : AlterShards.Action.ADD, List.of(number)); }
 |
     LOOKAHEAD({ wordAhead("SPLIT") })
     SimpleIdentifier() SimpleIdentifier() number = UnsignedIntLiteral()
-    { return new AlterShards(s.end(this), AlterShards.Action.SPLIT, number); }
+    { return new AlterShards(s.end(this), AlterShards.Action.SPLIT, List.of(number)); }
+|
+    <MERGE> SimpleIdentifier() number = UnsignedIntLiteral() <COMMA> other = UnsignedIntLiteral()
+    { return new AlterShards(s.end(this), AlterShards.Action.MERGE, List.of(number, other)); }
 |
     <MOVE> SimpleIdentifier() number = UnsignedIntLiteral()
     (
@@ -50,7 +54,7 @@ Statement AlterDatabaseTail(Span s) :
 |
     LOOKAHEAD({ wordAhead("REBALANCE") })
     SimpleIdentifier() SimpleIdentifier()
-    { return new AlterShards(s.end(this), AlterShards.Action.REBALANCE, 0); }
+    { return new AlterShards(s.end(this), AlterShards.Action.REBALANCE, List.of()); }
 |
     LOOKAHEAD({ wordAhead("ROTATE") })
     SimpleIdentifier() SimpleIdentifier() <KEY> { return new RotateEncryptionKey(s.end(this)); }

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,5 +91,22 @@ class ClusterReshardingTest {
 
   private long query(String sql) {
     return nodes.run(nodes.leader(), sql);
+  }
+
+  @Test
+  void mergedShardsKeepTheirRowsBesideAWriterAndAfterARestart() {
+    var merged = CompletableFuture.runAsync(() -> nodes.write("ALTER DATABASE MERGE SHARDS 1, 3"));
+    int updates = 0;
+    while (!merged.isDone()) {
+      nodes.write("UPDATE item SET n = n + 1 WHERE id = " + (1 + updates++ % ROWS));
+    }
+    merged.join();
+    nodes.write("CREATE TABLE broadcast AS SELECT * FROM kind");
+    nodes.close();
+    nodes.openTogether(0, 1, 2);
+
+    assertEquals(2, query("SELECT CAST(MIN(SHARD_OF(item)) AS BIGINT) FROM item"));
+    assertEquals(updates, query("SELECT SUM(n * b.id) FROM item JOIN broadcast b ON b.id = kind"));
+    assertEquals(ROWS + updates, query("SELECT COUNT(*) FROM item FOR SYSTEM_TIME ALL"));
   }
 }

@@ -60,6 +60,7 @@ final class PostgresObjects {
     "REPLACE NODE",
     "ADD SHARDS",
     "SPLIT SHARD",
+    "MERGE SHARDS",
     "MOVE SHARD",
     "SET",
     "REBALANCE SHARDS"

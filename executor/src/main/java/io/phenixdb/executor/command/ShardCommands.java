@@ -6,6 +6,7 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SystemSetting;
+import io.phenixdb.parser.statement.AlterShards;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -35,20 +36,23 @@ public final class ShardCommands {
   }
 
   static Outcome change(Command.ChangeShards change, CommandContext context) {
-
-    if (change.onlyIfNone() && context.engine().catalog().sharding().hasShards()) {
+    boolean onlyIfNone = change.action() == AlterShards.Action.ADD_IF_NONE;
+    if (onlyIfNone && context.engine().catalog().sharding().hasShards()) {
       return Outcome.warning("the database already has shards, skipping");
     }
     DatabaseCommands.requireNoTransaction("ALTER DATABASE", context);
     ShardControl shards = context.engine().shards();
-    if (change.added() instanceof Integer count) {
-      shards.add(count);
-    } else if (change.split() instanceof Integer shard) {
-      shards.split(shard);
+    List<Integer> numbers = change.numbers();
+    switch (change.action()) {
+      case ADD, ADD_IF_NONE -> shards.add(numbers.getFirst());
+      case SPLIT -> shards.split(numbers.getFirst());
+      case MERGE -> shards.merge(numbers.getFirst(), numbers.getLast());
+      case REBALANCE -> {}
     }
     audit(context);
     awaitRows(context);
-    return change.added() != null && shards.self() != null && context.engine().encryption() != null
+    boolean adds = onlyIfNone || change.action() == AlterShards.Action.ADD;
+    return adds && shards.self() != null && context.engine().encryption() != null
         ? Outcome.warning(
             "distributed tables in a cluster are encrypted with the key of the database; DROP SCHEMA does not make their backups unreadable")
         : Outcome.DONE;

@@ -4,14 +4,15 @@ import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ALTER DATABASE {ADD SHARDS [IF NOT EXISTS] count | SPLIT SHARD number | REBALANCE
- * SHARDS}}.
+ * {@code ALTER DATABASE {ADD SHARDS [IF NOT EXISTS] count | SPLIT SHARD number | MERGE SHARDS
+ * number, number | REBALANCE SHARDS}}.
  */
 public final class AlterShards extends Statement {
   /** What is done, with its words. */
@@ -19,6 +20,7 @@ public final class AlterShards extends Statement {
     ADD("ADD SHARDS"),
     ADD_IF_NONE("ADD SHARDS IF NOT EXISTS"),
     SPLIT("SPLIT SHARD"),
+    MERGE("MERGE SHARDS"),
     REBALANCE("REBALANCE SHARDS");
 
     private final String words;
@@ -29,13 +31,13 @@ public final class AlterShards extends Statement {
   }
 
   private final Action action;
-  private final int number;
+  private final List<Integer> numbers;
 
-  /** Creates the node; REBALANCE has the number 0. */
-  public AlterShards(SqlParserPos position, Action action, int number) {
+  /** Creates the node. */
+  public AlterShards(SqlParserPos position, Action action, List<Integer> numbers) {
     super(position);
     this.action = action;
-    this.number = number;
+    this.numbers = List.copyOf(numbers);
   }
 
   /** Returns what is done. */
@@ -43,9 +45,9 @@ public final class AlterShards extends Statement {
     return action;
   }
 
-  /** Returns how many shards are added, or which one is split. */
-  public int number() {
-    return number;
+  /** Returns how many shards are added, or which are split or merged. */
+  public List<Integer> numbers() {
+    return numbers;
   }
 
   @Override
@@ -60,19 +62,19 @@ public final class AlterShards extends Statement {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterShards(position, action, number);
+    return new AlterShards(position, action, numbers);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(action, number);
+    return List.of(action, numbers);
   }
 
   @Override
   protected void write(SqlWriter writer) {
     writer.keyword(title() + " " + action.words);
-    if (action != Action.REBALANCE) {
-      writer.literal(Integer.toString(number));
+    if (!numbers.isEmpty()) {
+      writer.literal(numbers.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
   }
 }

@@ -3,12 +3,14 @@ package io.phenixdb.storage.catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
  * Assigns the positions of the hash ring to the shards 1 to {@link #count}. Shard 0 owns no
- * position: it holds the tables that are not distributed.
+ * position: it holds the tables that are not distributed. A shard that was merged into another owns
+ * none either, until it is used again.
  *
  * @param ranges ascending and starting at position 0; empty for a database without shards
  */
@@ -49,6 +51,11 @@ public record ShardMap(List<Range> ranges) {
     return count;
   }
 
+  /** The shards that own positions, in ascending order. */
+  public int[] owners() {
+    return ranges.stream().mapToInt(Range::shard).distinct().sorted().toArray();
+  }
+
   /** The shard that owns a position, in logarithmic time. */
   public int shardAt(long position) {
     int low = 0;
@@ -83,7 +90,7 @@ public record ShardMap(List<Range> ranges) {
    * @throws DatabaseException 22023 for fewer than one shard, 54000 above {@link #MAX_SHARDS}
    */
   public ShardMap adding(int more) {
-    return equalShares(requireRoom(more));
+    return equalShares(IntStream.concat(IntStream.of(owners()), IntStream.of(unused(more))));
   }
 
   /**
@@ -92,13 +99,16 @@ public record ShardMap(List<Range> ranges) {
    * @throws DatabaseException 54000 as {@link #adding}
    */
   public ShardMap resharding(int atLeast) {
-    return atLeast > count() ? adding(atLeast - count()) : equalShares(count());
+    return atLeast > count()
+        ? adding(atLeast - owners().length)
+        : equalShares(IntStream.rangeClosed(1, count()));
   }
 
-  private ShardMap equalShares(int total) {
-    long[] wanted = new long[total + 1];
-    for (int shard = 1; shard <= total; shard++) {
-      wanted[shard] = RING * shard / total - RING * (shard - 1) / total;
+  private ShardMap equalShares(IntStream owners) {
+    int[] shards = owners.sorted().toArray();
+    long[] wanted = new long[shards[shards.length - 1] + 1];
+    for (int i = 0; i < shards.length; i++) {
+      wanted[shards[i]] = RING * (i + 1) / shards.length - RING * i / shards.length;
     }
     return (ranges.isEmpty() ? new ShardMap(List.of(new Range(0, 1))) : this).resized(wanted);
   }
@@ -109,31 +119,63 @@ public record ShardMap(List<Range> ranges) {
    * @throws DatabaseException 22023 for a shard that cannot be split, 54000 as {@link #adding}
    */
   public ShardMap splitting(int shard) {
-    if (positions(shard) < 2) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT,
-          "shard %d cannot be split: it owns no range of the hash ring; sys.shards lists the shards"
-              .formatted(shard));
-    }
-    int total = requireRoom(1);
-    long[] wanted = IntStream.rangeClosed(0, total).mapToLong(this::positions).toArray();
-    wanted[total] = wanted[shard] / 2;
-    wanted[shard] -= wanted[total];
+    requirePositions(shard, 2, "split");
+    int taker = unused(1)[0];
+    long[] wanted = shares(Math.max(count(), taker));
+    wanted[taker] = wanted[shard] / 2;
+    wanted[shard] -= wanted[taker];
     return resized(wanted);
   }
 
-  private int requireRoom(int more) {
+  /**
+   * The map in which the higher of two shards owns the positions of both, so that {@link #count}
+   * stays.
+   *
+   * @throws DatabaseException 22023 unless they are two shards that own positions
+   */
+  public ShardMap merging(int one, int other) {
+    requirePositions(one, 1, "merged");
+    requirePositions(other, 1, "merged");
+    if (one == other) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT, "shard " + one + " cannot be merged with itself");
+    }
+    long[] wanted = shares(count());
+    wanted[Math.max(one, other)] = wanted[one] + wanted[other];
+    wanted[Math.min(one, other)] = 0;
+    return resized(wanted);
+  }
+
+  private long[] shares(int lastShard) {
+    return IntStream.rangeClosed(0, lastShard).mapToLong(this::positions).toArray();
+  }
+
+  private void requirePositions(int shard, int atLeast, String action) {
+    if (positions(shard) < atLeast) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "shard %d cannot be %s: it owns no range of the hash ring; sys.shards lists the shards"
+              .formatted(shard, action));
+    }
+  }
+
+  /** The lowest numbers of shards that own nothing. */
+  private int[] unused(int more) {
+    int[] owners = owners();
     if (more < 1) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT, "cannot add " + more + " shards; add at least one");
     }
-    if (more > MAX_SHARDS - count()) {
+    if (more > MAX_SHARDS - owners.length) {
       throw new DatabaseException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "cannot add %d shards to %d; a database has at most %d"
-              .formatted(more, count(), MAX_SHARDS));
+              .formatted(more, owners.length, MAX_SHARDS));
     }
-    return count() + more;
+    return IntStream.rangeClosed(1, MAX_SHARDS)
+        .filter(shard -> Arrays.binarySearch(owners, shard) < 0)
+        .limit(more)
+        .toArray();
   }
 
   /** Each shard keeps its first positions. The surplus goes to the shards that have too few. */

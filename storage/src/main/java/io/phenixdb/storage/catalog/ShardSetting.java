@@ -25,7 +25,9 @@ public enum ShardSetting {
   SHARD_REPLACE_SECONDS(300, 1, Integer.MAX_VALUE),
   /** How long the voting nodes must have stayed the same before resharding; 0 turns it off. */
   SHARD_RESHARD_SECONDS(60, 0, Integer.MAX_VALUE),
-  /** The number of voting nodes at the last {@code ADD SHARDS} or resharding, which set it. */
+  /**
+   * The number of voting nodes at the last {@code ADD SHARDS}, merge or resharding, which set it.
+   */
   SHARD_PLANNED_NODES(1, 1, Integer.MAX_VALUE);
 
   private final int standard;

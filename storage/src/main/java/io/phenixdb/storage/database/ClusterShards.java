@@ -114,7 +114,7 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void add(int count) {
-    equalize(map -> map.adding(count), "ADD SHARDS " + count);
+    remapForNodes(map -> map.adding(count), "ADD SHARDS " + count);
   }
 
   @Override
@@ -126,8 +126,13 @@ final class ClusterShards implements ShardControl {
     remap(map -> map.splitting(shard), reason, List.of());
   }
 
-  /** Commits a map with equal shares, and the number of nodes that it was chosen for. */
-  void equalize(UnaryOperator<ShardMap> change, String reason) {
+  @Override
+  public void merge(int one, int other) {
+    remapForNodes(map -> map.merging(one, other), "MERGE SHARDS " + one + ", " + other);
+  }
+
+  /** Commits a map, and the number of nodes that it was chosen for. */
+  void remapForNodes(UnaryOperator<ShardMap> change, String reason) {
     CatalogChange planned =
         new CatalogChange.SetShardSetting(ShardSetting.SHARD_PLANNED_NODES, hosting.votingNodes());
     remap(change, reason, List.of(planned));

@@ -66,7 +66,7 @@ final class LocalReplicas implements ReplicaEngines {
 
   @Override
   public void reshard(int count, String reason) {
-    shards.equalize(map -> map.resharding(count), reason);
+    shards.remapForNodes(map -> map.resharding(count), reason);
   }
 
   private static int shardCount(StorageDatabase engine) {

@@ -33,6 +33,11 @@ final class NoShards implements ShardControl {
   }
 
   @Override
+  public void merge(int one, int other) {
+    throw refusal();
+  }
+
+  @Override
   public void rebalance(Progress progress) {}
 
   @Override

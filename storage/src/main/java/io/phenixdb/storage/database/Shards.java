@@ -136,15 +136,20 @@ final class Shards implements ShardControl, ShardSet {
 
   @Override
   public void add(int count) {
-    grow(map -> map.adding(count), "ADD SHARDS " + count);
+    remap(map -> map.adding(count), "ADD SHARDS " + count);
   }
 
   @Override
   public void split(int shard) {
-    grow(map -> map.splitting(shard), "SPLIT SHARD " + shard);
+    remap(map -> map.splitting(shard), "SPLIT SHARD " + shard);
   }
 
-  private void grow(UnaryOperator<ShardMap> change, String reason) {
+  @Override
+  public void merge(int one, int other) {
+    remap(map -> map.merging(one, other), "MERGE SHARDS " + one + ", " + other);
+  }
+
+  private void remap(UnaryOperator<ShardMap> change, String reason) {
     first.checkWritable();
     changing.writeLock().lock();
     try {
@@ -160,7 +165,7 @@ final class Shards implements ShardControl, ShardSet {
                 .formatted(ShardMap.MAX_SHARDS_PER_NODE, set.map().count()));
       }
       coordinate();
-      for (int attempt = 1; !tryGrow(set, attempt == ATTEMPTS); attempt++) {
+      for (int attempt = 1; !tryRemap(set, attempt == ATTEMPTS); attempt++) {
         closeAbove(map().count());
       }
       // From here on an older release refuses the directory for its manifest.
@@ -174,7 +179,7 @@ final class Shards implements ShardControl, ShardSet {
   }
 
   /** Creates shards with the current catalog, and commits the map on the old and the new ones. */
-  private boolean tryGrow(CatalogChange.SetShardMap set, boolean lastAttempt) {
+  private boolean tryRemap(CatalogChange.SetShardMap set, boolean lastAttempt) {
     DatabaseState.Published start = first.state().published();
     for (int shard = engines.size(); shard <= set.map().count(); shard++) {
       join(files.create(shard, start));

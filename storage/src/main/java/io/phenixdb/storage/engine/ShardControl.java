@@ -28,6 +28,11 @@ public interface ShardControl {
   /** Adds a shard that takes half of another one's share. Fails as {@link #add} does. */
   void split(int shard);
 
+  /**
+   * Gives the shares of two shards to the one with the higher number. Fails as {@link #add} does.
+   */
+  void merge(int one, int other);
+
   /** Returns when all rows are on their shards. A background thread moves them, too. */
   void rebalance(Progress progress);
 

@@ -19,19 +19,20 @@ import java.util.stream.IntStream;
  */
 final class CellIndex {
   private final VectorCells cells;
-  private final int shardCount;
+  private final int[] owners;
   private final int dimension;
   private final float[] centroids;
   private final int[] shards;
 
-  CellIndex(VectorCells cells, int shardCount) {
+  /** Assigns the cells to some shards, which are in ascending order. */
+  CellIndex(VectorCells cells, int[] owners) {
     this.cells = cells;
-    this.shardCount = shardCount;
+    this.owners = owners;
     this.centroids = decode(cells);
     this.dimension = centroids.length / cells.positions().size();
     this.shards =
         cells.positions().stream()
-            .mapToInt(position -> 1 + (int) (position * shardCount / ShardMap.RING))
+            .mapToInt(position -> owners[(int) (position * owners.length / ShardMap.RING)])
             .toArray();
   }
 
@@ -71,7 +72,7 @@ final class CellIndex {
 
   /** Whether the calibration holds for a search. */
   boolean serves(Distance distance, float[] query, int k) {
-    return cells.serves(distance, shardCount)
+    return cells.serves(distance, owners.length)
         && query.length == dimension
         && k <= CellTraining.calibratedNeighbours(cells.trainedRows(), dimension);
   }
@@ -94,14 +95,14 @@ final class CellIndex {
     if (cells.normalized()) {
       normalize(vector, 0, dimension);
     }
-    float[] nearest = new float[shardCount + 1];
+    float[] nearest = new float[owners[owners.length - 1] + 1];
     Arrays.fill(nearest, Float.POSITIVE_INFINITY);
     for (int cell = 0; cell < shards.length; cell++) {
       float distance =
           VectorKernels.best().squaredL2(vector, 0, centroids, cell * dimension, dimension);
       nearest[shards[cell]] = Math.min(nearest[shards[cell]], distance);
     }
-    return IntStream.rangeClosed(1, shardCount)
+    return IntStream.of(owners)
         .boxed()
         .sorted(Comparator.comparingDouble(shard -> nearest[shard]))
         .mapToInt(Integer::intValue)

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class CellIndexes {
   private final Map<Long, Decoded> latest = new ConcurrentHashMap<>();
 
-  private record Decoded(VectorCells cells, int shards, CellIndex index) {}
+  private record Decoded(VectorCells cells, ShardMap map, CellIndex index) {}
 
   /** The cells of a distribution, or null if it has none. */
   @Nullable CellIndex of(Distribution distribution, ShardMap map) {
@@ -21,8 +21,8 @@ final class CellIndexes {
       return null;
     }
     Decoded known = latest.get(distribution.tableId());
-    if (known == null || known.shards() != map.count() || !known.cells().equals(cells)) {
-      known = new Decoded(cells, map.count(), new CellIndex(cells, map.count()));
+    if (known == null || !known.map().equals(map) || !known.cells().equals(cells)) {
+      known = new Decoded(cells, map, new CellIndex(cells, map.owners()));
       latest.put(distribution.tableId(), known);
     }
     return known.index();

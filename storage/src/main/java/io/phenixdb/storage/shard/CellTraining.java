@@ -109,7 +109,7 @@ final class CellTraining {
     CellIndex index =
         new CellIndex(
             new VectorCells(encoded, scaleBits, normalized, positions, List.of(), tableRows),
-            shards);
+            IntStream.rangeClosed(1, shards).toArray());
     return new VectorCells(
         encoded, scaleBits, normalized, positions, calibrate(index, rows.length), tableRows);
   }

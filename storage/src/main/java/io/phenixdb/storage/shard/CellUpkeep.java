@@ -27,7 +27,7 @@ final class CellUpkeep {
     Catalog catalog = transaction.catalog();
     TableDefinition table = requireNonNull(catalog.table(distribution.tableId()));
     int column = distribution.ordinals(table)[0];
-    int shards = catalog.sharding().map().count();
+    int shards = catalog.sharding().map().owners().length;
     boolean normalized =
         catalog.vectorIndexesOf(table.id()).stream()
             .anyMatch(index ->
@@ -58,7 +58,8 @@ final class CellUpkeep {
     if (cells == null) {
       return "the similarity cells were trained";
     } else if (cells.recallPermille().size() != shards) {
-      return "the similarity cells were trained for more shards";
+      return "the similarity cells were trained for %s shards"
+          .formatted(shards > cells.recallPermille().size() ? "more" : "fewer");
     } else if (cells.normalized() != normalized) {
       return "the similarity cells were trained for the metric of the vector index";
     }

@@ -50,9 +50,11 @@ final class Router {
     this.cells = distribution == null ? null : cellIndexes.of(distribution, map);
     // History and stale spans are written where their cause is, and stay there.
     this.pinned = owner.id() == table.id() ? catalog.isStaleTable(table.id()) : isPartitioned();
-    int first = pinned || isMoving() ? 0 : 1;
-    this.shards =
-        pinned || isPartitioned() ? IntStream.rangeClosed(first, map.count()).toArray() : HOME;
+    if (pinned || (isPartitioned() && isMoving())) {
+      this.shards = IntStream.rangeClosed(0, map.count()).toArray();
+    } else {
+      this.shards = isPartitioned() ? map.owners() : HOME;
+    }
     this.key =
         distribution == null
             ? List.of()

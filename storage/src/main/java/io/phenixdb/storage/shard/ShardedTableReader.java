@@ -259,9 +259,11 @@ final class ShardedTableReader implements TableReader {
             .reduce(0, ShardedTableReader::newerVersion);
   }
 
-  /** The shards that have rows, and shard 0, whose commits count after its rows have left. */
+  /**
+   * All shards of a distributed table. The commits of a shard still count after its rows have left.
+   */
   int[] versionedShards() {
-    return IntStream.concat(IntStream.of(0), Arrays.stream(router.shards())).distinct().toArray();
+    return IntStream.rangeClosed(0, router.isAtHome() ? 0 : router.lastShard()).toArray();
   }
 
   /** The version of a table, given those of two of its parts. */

@@ -1,7 +1,10 @@
 package io.phenixdb.storage.catalog;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -77,5 +80,22 @@ class ShardMapTest {
     assertEquals(
         List.of(ShardMap.RING / 8),
         IntStream.rangeClosed(1, 8).mapToObj(map::positions).distinct().toList());
+  }
+
+  @Test
+  void aMergeEmptiesTheLowerShardUntilItIsUsedAgain() {
+    ShardMap map = ShardMap.NONE.adding(4);
+    ShardMap merged = map.merging(4, 1);
+    assertArrayEquals(new int[] {2, 3, 4}, merged.owners());
+    assertEquals(4, merged.count());
+    assertEquals(map.positions(1), moved(map, merged));
+    assertEquals(ShardMap.RING / 8, merged.splitting(2).positions(1));
+    assertArrayEquals(new int[] {1, 2, 3, 4, 5}, merged.adding(2).owners());
+    assertArrayEquals(new int[] {1, 3, 4}, merged.merging(2, 3).adding(1).owners());
+    assertEquals(merged.adding(2), merged.resharding(5));
+    for (int other : new int[] {0, 1, 2, 5}) {
+      assertEquals(
+          "22023", assertThrows(DatabaseException.class, () -> merged.merging(2, other)).code());
+    }
   }
 }

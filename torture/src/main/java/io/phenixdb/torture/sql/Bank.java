@@ -50,10 +50,11 @@ final class Bank {
   }
 
   /** A statement that changes the shards or a distribution, or makes a checkpoint. */
-  static String administration(Random random, int shards) {
-    return switch (shards == 0 ? 0 : random.nextInt(9)) {
+  static String administration(Random random, int[] owners) {
+    int shards = owners.length;
+    return switch (shards == 0 ? 0 : random.nextInt(shards > 1 ? 10 : 9)) {
       case 0 -> "ALTER DATABASE ADD SHARDS " + (shards == 0 ? 2 : 1);
-      case 1 -> "ALTER DATABASE SPLIT SHARD " + random.nextInt(1, shards + 1);
+      case 1 -> "ALTER DATABASE SPLIT SHARD " + owners[random.nextInt(shards)];
       case 2, 3 ->
           "ALTER TABLE account SET DISTRIBUTED BY "
               + (random.nextInt(4) == 0 ? "(balance)" : "(id)");
@@ -64,7 +65,10 @@ final class Bank {
       case 6 ->
           "ALTER TABLE note SET DISTRIBUTED BY " + (random.nextBoolean() ? "(id)" : "(topic)");
       case 7 -> "ALTER TABLE tag SET DISTRIBUTED REPLICATED";
-      default -> "CHECKPOINT";
+      case 8 -> "CHECKPOINT";
+      default ->
+          "ALTER DATABASE MERGE SHARDS %d, %d"
+              .formatted(owners[0], owners[random.nextInt(1, shards)]);
     };
   }
 

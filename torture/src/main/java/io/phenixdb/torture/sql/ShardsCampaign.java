@@ -143,9 +143,9 @@ final class ShardsCampaign implements Campaign {
         workers.add(Thread.ofPlatform().start(() -> work(own)));
       }
       for (int step = 0; step < 6 && !crash.isDone(); step++) {
-        int shards = database.engine().catalog().sharding().map().count();
-        String sql = Bank.administration(random, shards);
-        if (shards < MOST_SHARDS || !sql.startsWith("ALTER DATABASE")) {
+        int[] owners = database.engine().catalog().sharding().map().owners();
+        String sql = Bank.administration(random, owners);
+        if (owners.length < MOST_SHARDS || !sql.matches("ALTER DATABASE (ADD|SPLIT).*")) {
           attempt(session, "administration", () -> SessionRows.of(session, sql));
         }
       }

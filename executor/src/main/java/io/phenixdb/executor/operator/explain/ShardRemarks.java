@@ -39,7 +39,7 @@ public record ShardRemarks(Sharding sharding) {
   }
 
   private String of(List<ShardGather.Route> routes) {
-    int shards = sharding.map().count();
+    int shards = sharding.map().owners().length;
     int most = shards;
     for (ShardGather.Route route : routes) {
       most = route instanceof ShardGather.ByKey byKey ? Math.min(most, byKey.keys().size()) : most;
@@ -67,7 +67,7 @@ public record ShardRemarks(Sharding sharding) {
             && Arrays.stream(distribution.ordinals(table)).allMatch(fixed::contains);
     return Optional.of(
         (routed ? "shards: 1 of %d, by the distribution key" : "shards: all %d")
-            .formatted(sharding.map().count()));
+            .formatted(sharding.map().owners().length));
   }
 
   private static List<Integer> keyColumns(
@@ -85,7 +85,7 @@ public record ShardRemarks(Sharding sharding) {
   }
 
   private Optional<String> nearestShards(PhysicalPlan.VectorSearch search) {
-    int shards = sharding.map().count();
+    int shards = sharding.map().owners().length;
     VectorIndexDefinition index = search.index();
     if (index != null
         && search.filter() == null

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.plan.command;
 
+import io.phenixdb.parser.statement.AlterShards;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -345,12 +346,9 @@ public sealed interface Command extends PlannedStatement {
   /**
    * Changes the shards, and waits until all rows are in place.
    *
-   * @param added how many shards to add, or null
-   * @param onlyIfNone whether they are added only to a database without shards
-   * @param split the shard to split, or null
+   * @param numbers how many shards to add, or which to split or merge
    */
-  record ChangeShards(@Nullable Integer added, boolean onlyIfNone, @Nullable Integer split)
-      implements Command {}
+  record ChangeShards(AlterShards.Action action, List<Integer> numbers) implements Command {}
 
   /** ALTER DATABASE {MOVE SHARD | SET}. */
   record PlaceShards(PlacementChange change) implements Command {}

@@ -259,7 +259,7 @@ public final class CommandPlanner {
       case Checkpoint checkpoint -> new Command.Checkpoint();
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
-      case AlterShards alter -> SessionPlanner.shards(alter);
+      case AlterShards alter -> new Command.ChangeShards(alter.action(), alter.numbers());
       case MoveShard move -> SessionPlanner.moveShard(move);
       case SetDatabaseOption set -> SessionPlanner.databaseOption(set);
       case AlterNodes alter -> SessionPlanner.nodes(alter);

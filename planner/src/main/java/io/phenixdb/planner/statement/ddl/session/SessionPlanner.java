@@ -1,7 +1,6 @@
 package io.phenixdb.planner.statement.ddl.session;
 
 import io.phenixdb.parser.statement.AlterNodes;
-import io.phenixdb.parser.statement.AlterShards;
 import io.phenixdb.parser.statement.AlterSystem;
 import io.phenixdb.parser.statement.BeginTransaction;
 import io.phenixdb.parser.statement.ChannelStatement;
@@ -219,16 +218,6 @@ public record SessionPlanner(DdlScope scope) {
             added == null ? null : Options.text(added, added),
             address == null ? "" : Options.text(address, address),
             drained == null ? null : Options.text(drained, drained)));
-  }
-
-  /** Plans a change of the shards. */
-  public static Command shards(AlterShards statement) {
-    return switch (statement.action()) {
-      case ADD -> new Command.ChangeShards(statement.number(), false, null);
-      case ADD_IF_NONE -> new Command.ChangeShards(statement.number(), true, null);
-      case SPLIT -> new Command.ChangeShards(null, false, statement.number());
-      case REBALANCE -> new Command.ChangeShards(null, false, null);
-    };
   }
 
   /** ALTER DATABASE MOVE SHARD. */
