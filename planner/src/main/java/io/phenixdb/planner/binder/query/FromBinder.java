@@ -16,6 +16,7 @@ import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.planner.syntax.RowVersions;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Tier;
@@ -82,6 +83,9 @@ final class FromBinder {
       return table(name, List.of());
     }
     SqlCall call = (SqlCall) node;
+    if (JoinsAfterComma.of(call) instanceof JoinsAfterComma joins && joins.groupingMatters()) {
+      return afterComma(joins, before);
+    }
     if (call instanceof SqlJoin join) {
       Bound left = item(join.getLeft(), before);
       return new JoinBinder(
@@ -101,7 +105,7 @@ final class FromBinder {
     return switch (call.getKind()) {
       case AS ->
           call.getOperator() == MergedAlias.INSTANCE
-              ? withMergedAlias(call, before)
+              ? withMergedAlias(item(call.operand(0), before), call)
               : aliased(item(call.operand(0), before), call);
       case TABLE_REF -> table(call.operand(0), hints(call.operand(1)));
       case LATERAL ->
@@ -114,6 +118,37 @@ final class FromBinder {
           throw StatementErrors.unsupported(
               call, call.getOperator().getName() + " is not supported in FROM", null);
     };
+  }
+
+  /**
+   * Joins the items behind a comma with each other first. Beyond the standard, ON may read the
+   * items before the comma, and USING may name a column that only they have.
+   */
+  private Bound afterComma(JoinsAfterComma joins, Namespace before) {
+    SqlJoin comma = joins.comma();
+    Bound earlier = item(comma.getLeft(), before);
+    Bound joined = item(comma.getRight(), before.and(earlier.names()));
+    for (SqlCall step : joins.steps()) {
+      SqlJoin join = (SqlJoin) MergedAlias.join(step);
+      if (earlier != null && !hasUsedColumns(joined.names(), join)) {
+        joined = new JoinBinder(binder, outer, comma, earlier, joined).bind();
+        earlier = null;
+      }
+      Namespace beside = earlier == null ? Namespace.EMPTY : earlier.names();
+      binder.columns().recorder().noteItem(join.getLeft(), joined.names());
+      Bound right = item(join.getRight(), before.and(beside).and(joined.names()));
+      joined = new JoinBinder(binder, outer.child(beside, Clause.FROM), join, joined, right).bind();
+      joined = step instanceof SqlJoin ? joined : withMergedAlias(joined, step);
+    }
+    return earlier == null ? joined : new JoinBinder(binder, outer, comma, earlier, joined).bind();
+  }
+
+  private static boolean hasUsedColumns(Namespace side, SqlJoin join) {
+    return !(join.getCondition() instanceof SqlNodeList used)
+        || side.columns().stream()
+            .map(Column::name)
+            .toList()
+            .containsAll(SqlIdentifier.simpleNames(used));
   }
 
   /** Only qualified names find the columns of a version. */
@@ -228,8 +263,7 @@ final class FromBinder {
   }
 
   /** {@code JOIN ... USING (...) AS alias}: the alias has the merged columns alone. */
-  private Bound withMergedAlias(SqlCall as, Namespace before) {
-    Bound join = item(as.operand(0), before);
+  private static Bound withMergedAlias(Bound join, SqlCall as) {
     int merged =
         ((SqlNodeList) Objects.requireNonNull(as.<SqlJoin>operand(0).getCondition())).size();
     Source alias =

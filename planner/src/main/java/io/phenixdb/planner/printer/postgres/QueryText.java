@@ -6,6 +6,7 @@ import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.planner.binder.macro.ItemNames;
+import io.phenixdb.planner.syntax.JoinsAfterComma;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -233,9 +234,9 @@ final class QueryText {
 
       case SqlJoin join when join.getJoinType() == JoinType.COMMA ->
           from(join.getLeft()) + "," + line(4) + from(join.getRight());
-      case SqlJoin join -> group(joined(join));
+      case SqlJoin join -> group(join, joined(join));
       case SqlCall as when as.getOperator() == MergedAlias.INSTANCE ->
-          group(joined(as.operand(0)) + " AS " + name(as.operand(1)));
+          group(as, joined(as.operand(0)) + " AS " + name(as.operand(1)));
       case SqlCall as when as.getKind() == SqlKind.AS -> aliased(as);
       case SqlCall lateral when lateral.getKind() == SqlKind.LATERAL ->
           "LATERAL " + from(lateral.operand(0));
@@ -288,6 +289,11 @@ final class QueryText {
                 .collect(Collectors.joining(", ", "(", ")"))
             : "";
     return enclosed(operands.get(0)) + " " + name((SqlIdentifier) operands.get(1)) + columns;
+  }
+
+  /** The text of a join includes the items before its comma, which no parentheses may hold. */
+  private String group(SqlNode join, String text) {
+    return JoinsAfterComma.of(join) == null ? group(text) : text;
   }
 
   private String group(String text) {
