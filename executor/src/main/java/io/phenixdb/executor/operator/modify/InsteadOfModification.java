@@ -12,10 +12,12 @@ import io.phenixdb.storage.column.batch.Batch;
  */
 public final class InsteadOfModification extends Modification {
   private final Triggers.Change change;
+  private final RowEvaluators checks;
 
   /** A change whose input is as {@link ModifyPlan.OfTable#isOfView} describes it. */
   public InsteadOfModification(ModifyPlan.OfTable plan, Operator input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
+    this.checks = evaluators;
     this.change = changes(plan).getFirst();
   }
 
@@ -37,6 +39,7 @@ public final class InsteadOfModification extends Modification {
                 : columns(batch, old == null ? 0 : 1, width);
         Batch done = writer.triggers().instead(change, old, rows);
         if (done.size() > 0) {
+          checks.check(done, ModifyPlan.Check.Rule.UPDATE_POLICY, context);
           output.add(done);
           count += done.size();
         }

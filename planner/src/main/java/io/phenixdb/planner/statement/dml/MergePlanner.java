@@ -92,6 +92,12 @@ final class MergePlanner {
     MergeStatement.Clauses all = statement.clauses();
     TargetTable parent = target(all, scope);
     List<TargetTable> heirs = parent.heirs(all.table(), scope);
+    if (!parent.heirsOfView().isEmpty()) {
+      throw StatementErrors.unsupported(
+          all.table(),
+          "MERGE cannot change a view of a table that others inherit",
+          "change the table itself");
+    }
     SqlNode unmatched =
         heirs.isEmpty()
             ? null

@@ -46,20 +46,22 @@ import org.jspecify.annotations.Nullable;
  *     INSTEAD OF triggers make the change; else null
  * @param inherited for a table that is changed because the statement names its ancestor, the name
  *     of its rows; else null
+ * @param heirsOfView the same view over each table that inherits this one
  */
 record TargetTable(
     TableDefinition definition,
     String alias,
     @Nullable ViewRows view,
     @Nullable ViewDefinition partition,
-    @Nullable SqlIdentifier inherited) {
+    @Nullable SqlIdentifier inherited,
+    List<TargetTable> heirsOfView) {
 
   TargetTable(
       TableDefinition definition,
       String alias,
       @Nullable ViewRows view,
       @Nullable ViewDefinition partition) {
-    this(definition, alias, view, partition, null);
+    this(definition, alias, view, partition, null, List.of());
   }
 
   /**
@@ -70,12 +72,14 @@ record TargetTable(
    */
   List<TargetTable> heirs(SqlNode written, StatementScope scope) {
     if (view != null || written instanceof OnlyName || scope.context().internal()) {
-      return List.of();
+      return heirsOfView;
     }
     return new Inheritance(scope.context().catalog())
         .family(definition).stream()
             .skip(1)
-            .map(heir -> new TargetTable(heir, alias, null, null, scope.asParent(heir, definition)))
+            .map(heir ->
+                new TargetTable(
+                    heir, alias, null, null, scope.asParent(heir, definition), List.of()))
             .toList();
   }
 
@@ -109,8 +113,16 @@ record TargetTable(
     if (TriggeredViews.isTriggered(view, privilege, scope.context().catalog())) {
       return TriggeredViews.target(view, name, privilege, scope);
     }
-    ViewRows rows = new ViewReader(scope, privilege, node).view(view, scope.context(), false);
-    return new TargetTable(rows.table(), name, rows, null);
+    ViewReader reader = new ViewReader(scope, privilege, node, null);
+    ViewRows rows = reader.view(view, scope.context(), false);
+    List<TargetTable> heirs = new ArrayList<>();
+    for (TableDefinition heir : reader.heirs()) {
+      ViewRows ofHeir =
+          new ViewReader(scope, privilege, node, heir).view(view, scope.context(), false);
+      heirs.add(new TargetTable(heir, name, ofHeir, null));
+    }
+    ViewDefinition triggered = scope.context().catalog().view(rows.table().id());
+    return new TargetTable(rows.table(), name, rows, triggered, null, heirs);
   }
 
   static TargetTable of(SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.dml;
 
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.security.access.AccessCheck;
@@ -56,6 +57,12 @@ public final class TriggeredViews {
   static TargetTable target(
       ViewDefinition view, String alias, Privilege privilege, StatementScope scope) {
     new AccessCheck(scope.context()).require(privilege, view);
+    ViewRows rows = rows(view, scope.context(), scope);
+    return new TargetTable(rows.table(), alias, rows, view);
+  }
+
+  /** The rows of the view as those of its table. */
+  static ViewRows rows(ViewDefinition view, PlanningContext user, StatementScope scope) {
     List<ResultColumn> columns = columns(view, scope);
     List<ColumnDefinition> stored = new ArrayList<>();
     Map<String, Integer> ordinals = new LinkedHashMap<>();
@@ -75,11 +82,7 @@ public final class TriggeredViews {
     TableDefinition definition =
         new TableDefinition(
             view.id(), view.name(), stored, null, List.of(), List.of(), List.of(), null, null);
-    return new TargetTable(
-        definition,
-        alias,
-        new ViewRows(definition, ordinals, rows, shown, shown, List.of(), scope.context().user()),
-        view);
+    return new ViewRows(definition, ordinals, rows, shown, shown, List.of(), user.user());
   }
 
   /** The columns of the view, all nullable, found without the privilege to read it. */

@@ -13,7 +13,6 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -46,15 +45,20 @@ final class ViewReader {
   private final StatementScope scope;
   private final Privilege privilege;
   private final SqlNode place;
+  private final @Nullable TableDefinition heir;
   private int conditions;
+  private List<TableDefinition> heirs = List.of();
 
   /**
    * A reader.
    *
    * @param privilege that the change needs
    * @param place of the view's name in the statement
+   * @param heir one of the {@link #heirs} to take the place of the base table, or null
    */
-  ViewReader(StatementScope scope, Privilege privilege, SqlNode place) {
+  ViewReader(
+      StatementScope scope, Privilege privilege, SqlNode place, @Nullable TableDefinition heir) {
+    this.heir = heir;
     this.scope = scope;
     this.privilege = privilege;
     this.place = place;
@@ -71,12 +75,7 @@ final class ViewReader {
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.VIEW, view.id());
     new AccessCheck(user).require(privilege, view);
     if (TriggeredViews.isTriggered(view, privilege, user.catalog())) {
-      throw StatementErrors.unsupported(
-          place,
-          "the view cannot be changed: it reads "
-              + view.name().name()
-              + ", which has an INSTEAD OF trigger",
-          "give it an INSTEAD OF trigger of its own");
+      return TriggeredViews.rows(view, user, scope);
     }
     SqlNode query = StoredSql.query(PartitionConditions.queryOf(view, user.catalog()));
     String obstacle = ChangeableQueries.obstacle(query);
@@ -122,21 +121,22 @@ final class ViewReader {
           "the view cannot be changed: " + name + " is no table that can be");
     }
     new AccessCheck(user).require(privilege, table);
-    if (!(name instanceof OnlyName) && !new Inheritance(user.catalog()).children(table).isEmpty()) {
-      throw StatementErrors.unsupported(
-          place,
-          "the view cannot be changed: other tables inherit " + table.name(),
-          "change the table itself");
-    }
     requireNoPolicies(table, user);
-    Map<String, Integer> columns = new LinkedHashMap<>();
-    for (int i = 0; i < table.columns().size(); i++) {
-      ColumnDefinition column = table.columns().get(i);
-      if (!column.isHidden()) {
-        columns.put(column.name(), i);
-      }
+    if (!(name instanceof OnlyName)) {
+      heirs = new Inheritance(user.catalog()).family(table).stream().skip(1).toList();
     }
-    return new ViewRows(table, columns, name, name, name, List.of(), user.user());
+    TableDefinition changed = heir == null ? table : heir;
+    Map<String, Integer> columns = new LinkedHashMap<>();
+    table
+        .visibleColumns()
+        .forEach(column -> columns.put(column.name(), changed.columnOrdinal(column.name())));
+    SqlNode rows = heir == null ? OnlyName.of(name) : scope.asParent(heir, table);
+    return new ViewRows(changed, columns, rows, rows, rows, List.of(), user.user());
+  }
+
+  /** The tables that inherit the base table of the view that was read, and whose rows it shows. */
+  List<TableDefinition> heirs() {
+    return heirs;
   }
 
   private void requireNoPolicies(TableDefinition table, PlanningContext user) {
@@ -179,8 +179,9 @@ final class ViewReader {
     rows.add(as(of(alias, base ? HiddenColumns.ROW_ID : ViewRows.ROW_ID), ViewRows.ROW_ID));
     for (int i = 0; i < lower.table().columns().size(); i++) {
       String column = ViewRows.column(i);
-      String known = base ? lower.table().columns().get(i).name() : column;
-      rows.add(as(of(alias, known), column));
+      String stored =
+          heir == null ? lower.table().columns().get(i).name() : HiddenColumns.OF_HEIR + i;
+      rows.add(as(of(alias, base ? stored : column), column));
     }
     List<SqlNode> tests = new ArrayList<>(items);
     List<String> checks = new ArrayList<>(lower.checks());
