@@ -566,6 +566,10 @@
       <replacevalue><![CDATA[]]></replacevalue>
     </change-template>
 
+    <change-template why="The precedence of the bitwise AND depends on the dialect.">
+      <replacetoken><![CDATA[return SqlStdOperatorTable.BITAND_OPERATOR;]]></replacetoken>
+      <replacevalue><![CDATA[return io.phenixdb.parser.expression.BitwiseAnd.operator();]]></replacevalue>
+    </change-template>
     <change-template why="Period predicates other than OVERLAPS are names.">
       <replacetoken><![CDATA[|   <EQUALS> { return SqlStdOperatorTable.PERIOD_EQUALS; }
 |   <AMPERSAND> {]]></replacetoken>

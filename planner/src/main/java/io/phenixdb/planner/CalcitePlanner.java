@@ -3,6 +3,7 @@ package io.phenixdb.planner;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.graph.EntityStatement;
 import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
@@ -428,7 +429,8 @@ public final class CalcitePlanner implements StatementPlanner {
       Supplier<SqlNode> parse,
       Function<SqlNode, PlannedStatement> plan) {
     try {
-      SqlNode statement = parse.get();
+      SqlNode statement =
+          BitwiseAnd.parsing(context.readsPostgresText() && !DialectComment.isIn(sql), parse);
       return PlanningLimits.within(
           sql.length(), PhenixParser.depth(statement), () -> plan.apply(statement));
     } catch (RuntimeException e) {

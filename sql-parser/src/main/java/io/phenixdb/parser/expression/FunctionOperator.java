@@ -77,6 +77,9 @@ public final class FunctionOperator extends SqlBinaryOperator {
   /** {@code a && b}: two arrays have an element in common. */
   public static final FunctionOperator OVERLAP = of("&&", "arrays_overlap", LOOSE_PRECEDENCE);
 
+  /** {@code a & b}; see {@link BitwiseAnd}. */
+  static final FunctionOperator BIT_AND = of("&", "bitand", LOOSE_PRECEDENCE);
+
   /** {@code a | b}. */
   public static final FunctionOperator BIT_OR = of("|", "bitor", LOOSE_PRECEDENCE);
 
@@ -111,6 +114,8 @@ public final class FunctionOperator extends SqlBinaryOperator {
           Map.entry("*>=", "record_image_ge"),
           Map.entry("@", "ltxtq_exec"),
           Map.entry("~=", "same_figure"),
+          Map.entry("<<|", "figure_below"),
+          Map.entry("|>>", "figure_above"),
           Map.entry("<<=", "network_subeq"),
           Map.entry(">>=", "network_supeq"),
           Map.entry("-|-", "range_adjacent"),
@@ -135,6 +140,7 @@ public final class FunctionOperator extends SqlBinaryOperator {
               HAS_ALL,
               CONTAINS,
               OVERLAP,
+              BIT_AND,
               BIT_OR,
               BIT_XOR,
               SHIFT_RIGHT)

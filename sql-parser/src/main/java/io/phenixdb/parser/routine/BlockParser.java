@@ -1,7 +1,6 @@
 package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,21 +31,8 @@ final class BlockParser {
   private record Enclosing(String label, boolean loop) {}
 
   BlockParser(String body) {
-    this.reader = new TokenCursor(withShiftedArguments(body));
+    this.reader = new TokenCursor(TriggerArguments.shifted(body));
     this.simple = new StepParser(reader);
-  }
-
-  /** The subscripts of TG_ARGV count from 0 and those of arrays from 1, so each gets 1 added. */
-  private static String withShiftedArguments(String body) {
-    StringBuilder shifted = new StringBuilder();
-    int copied = 0;
-    for (SqlTokens token = new SqlTokens(body); token.next(); ) {
-      if (token.is("tg_argv") && token.nextSignificant() && token.is('[')) {
-        shifted.append(body, copied, token.end()).append("1 + ");
-        copied = token.end();
-      }
-    }
-    return shifted.append(body, copied, body.length()).toString();
   }
 
   Body body() {

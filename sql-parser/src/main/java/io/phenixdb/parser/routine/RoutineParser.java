@@ -174,6 +174,9 @@ public final class RoutineParser {
     } while (reader.take("OR"));
     reader.expect("ON");
     List<String> table = reader.qualifiedName();
+    if (reader.take("FROM")) {
+      var _ = reader.qualifiedName(); // Only PostgreSQL's own foreign keys use that table.
+    }
     CreateTrigger.Options options = options();
     boolean eachRow = false;
     if (reader.take("FOR")) {
@@ -236,9 +239,17 @@ public final class RoutineParser {
     reader.expect("(");
     while (!reader.take(")")) {
       @Nullable String argument = reader.text();
-      arguments.add(argument == null ? reader.until(",", ")") : argument);
+      arguments.add(argument == null ? folded(reader.until(",", ")")) : argument);
       boolean unused = reader.take(",");
     }
     return arguments;
+  }
+
+  /** An argument that is one name is read as names are. */
+  private static String folded(String argument) {
+    TokenCursor tokens = new TokenCursor(argument);
+    return tokens.seesAnyName() && tokens.name() instanceof String name && tokens.atEnd()
+        ? name
+        : argument;
   }
 }

@@ -430,7 +430,7 @@ final class Interpreter {
     if (none && run.strict()) {
       throw new DatabaseException(SqlState.NO_DATA_FOUND, "query returned no rows");
     }
-    assignments.assign(run.into(), first.row(), scope);
+    assignments.assign(run.into(), first.row().orNulls(), scope);
     counted(changes ? first.done().count() : none ? 0 : 1, written);
   }
 
@@ -451,7 +451,7 @@ final class Interpreter {
 
     long count = statements.number(fetch.count(), scope, "the position of FETCH");
     Row row = cursors.fetch(cursorName(fetch.cursor(), scope), fetch.absolute(), count);
-    assignments.assign(fetch.into(), row, scope);
+    assignments.assign(fetch.into(), row.orNulls(), scope);
     counted(row.values() == null ? 0 : 1, true);
   }
 

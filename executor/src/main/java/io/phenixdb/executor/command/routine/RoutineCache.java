@@ -121,7 +121,9 @@ public final class RoutineCache {
             switch (scope.find(binding.names())) {
               case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar;
               case Variable.Fields row when row.type().equals(binding.type()) ->
-                  row.field(binding.field());
+                  binding.field() == EmbeddedPlan.Binding.PRESENT
+                      ? row.presence()
+                      : row.field(binding.field());
               case null, default -> null;
             };
         if (variable == null) {

@@ -43,6 +43,11 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
         : this;
   }
 
+  /** What INTO assigns: a row of NULLs in place of a missing row. */
+  Row orNulls() {
+    return values == null ? new Row(type, new @Nullable Object[width()]) : this;
+  }
+
   /** The row as one value. */
   Value packed() {
     DataType whole = DataType.of(type.asValue());

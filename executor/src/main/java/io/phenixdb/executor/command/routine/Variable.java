@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.executor.session.transaction.Cursor;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.parser.routine.Block;
@@ -177,9 +178,17 @@ sealed interface Variable {
 
     Row get() {
       @Nullable Object[] values = fields.stream().map(field -> field.get().boxed()).toArray();
-      boolean isNull =
-          absent && fields.stream().allMatch(field -> field.value == null && !field.assignedNull);
-      return new Row(type, isNull ? null : values);
+      return new Row(type, isNull() ? null : values);
+    }
+
+    private boolean isNull() {
+      return absent
+          && fields.stream().allMatch(field -> field.value == null && !field.assignedNull);
+    }
+
+    /** A BOOLEAN that is false if the row is NULL now. */
+    Scalar presence() {
+      return new Scalar(name, DataType.BOOLEAN, isNull() ? 0L : 1L);
     }
 
     void assign(Row given, ExecutionContext context) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -16,7 +17,9 @@ import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -190,6 +193,24 @@ public final class UserFunctions {
     if (!inlining || !InterpretedCalls.isInlined(function)) {
       return binder.query(binder.relations().interpreted().rows(function, call), scope);
     }
+    BoundQuery rows = inlinedRows(function, call, scope);
+    if (function.rows()) {
+      return rows;
+    }
+    // A function that returns no set has one row, even if its query has none.
+    Relation one =
+        algebra.join(
+            algebra.oneRow(), algebra.relation(rows.rel()), JoinRelType.LEFT, make.truth(true));
+    List<RexNode> columns = one.columns();
+    return new BoundQuery(
+        algebra.project(
+            one,
+            columns.subList(columns.size() - rows.names().size(), columns.size()),
+            rows.names()),
+        rows.columns());
+  }
+
+  private BoundQuery inlinedRows(FunctionDefinition function, SqlCall call, Scope scope) {
     List<RexNode> arguments = arguments(function, call, scope);
     return inside(
         function,
@@ -220,7 +241,9 @@ public final class UserFunctions {
           if (function.result() != null && hasColumnsOfQuery(function.result()) && oneRowValue) {
             names = Rows.names(columns.getFirst());
             columns = Objects.requireNonNull(binder.rows().fields(columns.getFirst()));
-          } else if (function.result() != null && !hasColumnsOfQuery(function.result())) {
+          } else if (function.result() != null
+              && (!hasColumnsOfQuery(function.result())
+                  || takesColumnsOfTable(function.result(), names))) {
             RexNode result =
                 cast(
                     oneRowValue || !isComposite(function.result())
@@ -252,6 +275,19 @@ public final class UserFunctions {
         || context.find(names, context.catalog()::view) != null;
   }
 
+  /**
+   * For PostgreSQL's clients, a query with other names than its result's table is matched by
+   * position.
+   */
+  private boolean takesColumnsOfTable(String type, List<String> names) {
+    PlanningContext context = binder.relations().context();
+    return context.dialect().isPostgres()
+        && context.find(Identifiers.folded(type), context.catalog()::table)
+            instanceof TableDefinition table
+        && table.visibleColumns().size() == names.size()
+        && !table.visibleColumns().stream().map(ColumnDefinition::name).allMatch(names::contains);
+  }
+
   private boolean isComposite(String type) {
     SqlTypeNameSpec name = StoredSql.type(type).getTypeNameSpec();
     return TypeMapping.dataType(TypeResolver.resolve(name, make, binder.relations().context()))
@@ -280,7 +316,13 @@ public final class UserFunctions {
   }
 
   private SqlNode body(FunctionDefinition function) {
-    return binder.relations().prepared(StoredSql.statement(function.body()));
+    return binder
+        .relations()
+        .prepared(
+            BitwiseAnd.parsing(
+                binder.relations().context().dialect().isPostgres()
+                    && !function.traits().standardBody(),
+                () -> StoredSql.statement(function.body())));
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */

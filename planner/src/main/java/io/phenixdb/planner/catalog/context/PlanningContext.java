@@ -353,6 +353,14 @@ public record PlanningContext(
     return bound(catalog.binding(ownerId, sql));
   }
 
+  /**
+   * Whether the text is one that a client of the PostgreSQL dialect has written, and no stored or
+   * composed one.
+   */
+  public boolean readsPostgresText() {
+    return dialect.isPostgres() && !internal && resolution.binding() == null;
+  }
+
   /** The same with a binding, or without any for null. */
   public PlanningContext bound(@Nullable Binding binding) {
     return with(

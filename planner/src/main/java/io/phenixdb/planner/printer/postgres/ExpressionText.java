@@ -51,6 +51,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           Map.entry("json_path_matched", "@@"),
           Map.entry("contains_all", "@>"),
           Map.entry("arrays_overlap", "&&"),
+          Map.entry("bitand", "&"),
           Map.entry("bitor", "|"),
           Map.entry("bitxor", "#"),
           Map.entry("rightshift", ">>"));

@@ -24,11 +24,15 @@ public record EmbeddedPlan(
    * @param field the position of the field that is meant where the variable is a row
    */
   public record Binding(List<String> names, DeclaredType type, int field) {
+    /** In place of a field: whether the row is not NULL. */
+    public static final int PRESENT = -1;
+
     /** The type of the value. */
     public DataType valueType() {
       return switch (type) {
         case DeclaredType.Scalar scalar -> scalar.type();
-        case DeclaredType.Row row -> row.fields().get(field).type();
+        case DeclaredType.Row row ->
+            field == PRESENT ? DataType.BOOLEAN : row.fields().get(field).type();
       };
     }
   }

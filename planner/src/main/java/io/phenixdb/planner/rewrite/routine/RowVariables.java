@@ -22,6 +22,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSpecialOperator;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
@@ -43,11 +44,23 @@ public final class RowVariables extends SqlShuttle {
   private static final class Fields extends SqlSpecialOperator {
     private final DeclaredType.Row type;
     private final boolean spread;
+    private final SqlNode present;
 
-    Fields(DeclaredType.Row type, boolean spread) {
+    Fields(DeclaredType.Row type, boolean spread, SqlNode present) {
       super("ROW VARIABLE", SqlKind.OTHER);
       this.type = type;
       this.spread = spread;
+      this.present = present;
+    }
+
+    /** A value, or NULL if the row is NULL. */
+    SqlNode ifPresent(SqlNode value) {
+      return new SqlCase(
+          SqlParserPos.ZERO,
+          null,
+          SqlNodeList.of(present),
+          SqlNodeList.of(value),
+          SqlLiteral.createNull(SqlParserPos.ZERO));
     }
   }
 
@@ -55,9 +68,10 @@ public final class RowVariables extends SqlShuttle {
    * What stands for a row until {@link #in} replaces it.
    *
    * @param spread whether it is written with a star
+   * @param present false if the row is NULL, which differs from a row of NULLs
    */
-  static SqlNode row(DeclaredType.Row type, boolean spread, List<SqlNode> fields) {
-    return new Fields(type, spread).createCall(SqlParserPos.ZERO, fields);
+  static SqlNode row(DeclaredType.Row type, boolean spread, List<SqlNode> fields, SqlNode present) {
+    return new Fields(type, spread, present).createCall(SqlParserPos.ZERO, fields);
   }
 
   /** The condition of a trigger with the columns of its table in the place of NEW and OLD. */
@@ -74,7 +88,8 @@ public final class RowVariables extends SqlShuttle {
               name.isStar(),
               type.fields().stream()
                   .<SqlNode>map(field -> Trees.name(first, field.name()))
-                  .toList());
+                  .toList(),
+              Trees.truth(true));
         };
     return new RowVariables().in(Calls.withNames(condition, rows));
   }
@@ -112,9 +127,10 @@ public final class RowVariables extends SqlShuttle {
     SqlParserPos position = call.getParserPosition();
     if (call.getOperator() instanceof Fields row) {
       // The cast keeps the names of the fields.
-      return Trees.cast(
-          SqlStdOperatorTable.ROW.createCall(position, call.getOperandList()),
-          DataType.of(row.type.asValue()));
+      return row.ifPresent(
+          Trees.cast(
+              SqlStdOperatorTable.ROW.createCall(position, call.getOperandList()),
+              DataType.of(row.type.asValue())));
     }
     if (call.getKind() == SqlKind.ROW) {
       return SqlStdOperatorTable.ROW.createCall(position, spread(call.getOperandList()));
@@ -142,24 +158,38 @@ public final class RowVariables extends SqlShuttle {
                 SqlKind.NOT_EQUALS))
         && fieldsOf(call.operand(1)) instanceof Fields other
         && other.type.fields().size() == values.size()) {
-      // Rows in variables compare as composite values do: NULL equals NULL.
-      SqlCall others = call.operand(1);
-      SqlNode differs =
-          joined(
-              SqlStdOperatorTable.OR,
-              values.size(),
-              i ->
-                  SqlStdOperatorTable.IS_DISTINCT_FROM.createCall(
-                      position, values.get(i), others.operand(i)));
-      return call.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.NOT_EQUALS))
-          ? differs
-          : SqlStdOperatorTable.NOT.createCall(position, differs);
+      return compared(call, fields, other);
     }
     return switch (call.getOperator().getName().toLowerCase(Locale.ROOT)) {
-      case "to_json", "row_to_json" -> object("json_build_object", fields.type, values);
-      case "to_jsonb" -> object("jsonb_build_object", fields.type, values);
+      case "to_json", "row_to_json" ->
+          fields.ifPresent(object("json_build_object", fields.type, values));
+      case "to_jsonb" -> fields.ifPresent(object("jsonb_build_object", fields.type, values));
       default -> super.visit(call);
     };
+  }
+
+  /** Rows in variables compare as composite values do: a NULL field equals a NULL field. */
+  private static SqlNode compared(SqlCall comparison, Fields one, Fields other) {
+    SqlParserPos position = comparison.getParserPosition();
+    SqlCall left = comparison.operand(0);
+    SqlCall right = comparison.operand(1);
+    SqlNode differs =
+        SqlStdOperatorTable.OR.createCall(
+            position,
+            SqlStdOperatorTable.NOT_EQUALS.createCall(position, one.present, other.present),
+            joined(
+                SqlStdOperatorTable.OR,
+                left.operandCount(),
+                i ->
+                    SqlStdOperatorTable.IS_DISTINCT_FROM.createCall(
+                        position, left.operand(i), right.operand(i))));
+    SqlNode result =
+        comparison.isA(Set.of(SqlKind.IS_DISTINCT_FROM, SqlKind.NOT_EQUALS))
+            ? differs
+            : SqlStdOperatorTable.NOT.createCall(position, differs);
+    return comparison.isA(Set.of(SqlKind.EQUALS, SqlKind.NOT_EQUALS))
+        ? one.ifPresent(other.ifPresent(result))
+        : result;
   }
 
   private static SqlNode joined(SqlOperator operator, int count, IntFunction<SqlNode> part) {

@@ -90,7 +90,8 @@ public final class VariableBinder {
             name.isStar(),
             IntStream.range(0, row.fields().size())
                 .mapToObj(i -> parameter(names, row, i, position))
-                .toList());
+                .toList(),
+            parameter(names, row, EmbeddedPlan.Binding.PRESENT, position));
       }
     };
   }

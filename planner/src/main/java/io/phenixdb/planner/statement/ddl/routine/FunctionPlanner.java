@@ -29,12 +29,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the definitions of functions and procedures. */
 public final class FunctionPlanner {
+  private static final Pattern MODIFIED_TYPE =
+      Pattern.compile(
+          "(?i)^(numeric|decimal|varchar|character\\s+varying|time(?:stamp)?(?:tz)?)\\s*\\([\\d\\s,]+\\)");
+
   private final DdlScope scope;
   private final RoutineTypes types;
   private final RoutineNames names;
@@ -114,11 +119,18 @@ public final class FunctionPlanner {
         && InterpretedCalls.isOneQuery(clauses.body());
   }
 
-  /** A type as it is stored: one that is taken from a column does not follow that column. */
+  /**
+   * A type as it is stored. One that is taken from a column does not follow that column. PostgreSQL
+   * neither rounds nor truncates arguments and results.
+   */
   private String resolved(String type) {
-    return TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
-        ? types.scalar(type).toString()
-        : type;
+    String named =
+        TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
+            ? types.scalar(type).toString()
+            : type;
+    return scope.context().dialect().isPostgres()
+        ? MODIFIED_TYPE.matcher(named).replaceFirst("$1")
+        : named;
   }
 
   private static FunctionDefinition changed(
