@@ -39,6 +39,15 @@ public enum GeometryFunction implements ComputedFunction {
   MAKE_LSEG(takes(POINT, POINT).gives(LSEG).named("LSEG")),
   MAKE_LINE(takes(POINT, POINT).gives(LINE).named("LINE")),
   MAKE_CIRCLE(takes(POINT, DOUBLE).gives(CIRCLE).named("CIRCLE")),
+  POLYGON_OF_BOX(takes(BOX).gives(POLYGON).named("POLYGON")),
+  /** The circle through the corners. */
+  CIRCLE_OF_BOX(takes(BOX).gives(CIRCLE).named("CIRCLE")),
+  /** The subscript of a box or segment, from 0. */
+  FIGURE_POINT(
+      each(type -> takes(type, INTEGER).gives(POINT), BOX, LSEG)
+          .nullable()
+          .named("$POINT_COORDINATE")
+          .hidden()),
   /** The subscript of a point, from 0. */
   POINT_COORDINATE(
       takes(POINT, INTEGER).gives(DOUBLE).nullable().named("$POINT_COORDINATE").hidden()),
@@ -64,12 +73,20 @@ public enum GeometryFunction implements ComputedFunction {
               type -> takes(type, POINT).gives(DOUBLE).or(takes(type, CIRCLE).gives(DOUBLE)),
               POINT,
               CIRCLE)
+          .or(takes(POLYGON, POINT).gives(DOUBLE))
           .named("<->")),
   FIGURE_CONTAINS(
       each(type -> takes(type, type).gives(BOOLEAN), BOX, CIRCLE)
           .or(each(type -> takes(type, POINT).gives(BOOLEAN), BOX, CIRCLE, POLYGON))
           .named("@>")),
   FIGURE_OVERLAPS(each(type -> takes(type, type).gives(BOOLEAN), BOX, CIRCLE).named("&&")),
+  POLYGON_OVERLAPS(takes(POLYGON, POLYGON).gives(BOOLEAN).named("&&")),
+  FIGURE_LEFT(position().named("<<")),
+  FIGURE_RIGHT(position().named(">>")),
+  /** The operator {@code <<|}. */
+  FIGURE_BELOW(position().hidden()),
+  /** The operator {@code |>>}. */
+  FIGURE_ABOVE(position().hidden()),
   /** The operator {@code ~=}. */
   SAME_FIGURE(each(type -> takes(type, type).gives(BOOLEAN), POINT, BOX, CIRCLE));
 
@@ -81,6 +98,10 @@ public enum GeometryFunction implements ComputedFunction {
 
   private static Declaration each(Function<DataType, Declaration> overload, DataType... types) {
     return Arrays.stream(types).map(overload).reduce(Declaration::or).orElseThrow();
+  }
+
+  private static Declaration position() {
+    return each(type -> takes(type, type).gives(BOOLEAN), POINT, BOX, CIRCLE, POLYGON);
   }
 
   @Override
@@ -110,6 +131,14 @@ public enum GeometryFunction implements ComputedFunction {
               (args, row) ->
                   FigureKey.of(args.type(0), args.value(0, row))
                       .overlaps(FigureKey.of(args.type(1), args.value(1, row)));
+          case POLYGON_OF_BOX -> unary(box -> Plane.corners(box).encode());
+          case CIRCLE_OF_BOX -> unary(box -> Plane.circumcircle(box).encode());
+          case FIGURE_POINT -> (args, row) -> point(figure(args, 0, row), args.intAt(1, row));
+          case POLYGON_OVERLAPS -> binary(Plane::overlaps);
+          case FIGURE_LEFT -> binary((one, other) -> Plane.precedes(one, other, Plane.X));
+          case FIGURE_RIGHT -> binary((one, other) -> Plane.precedes(other, one, Plane.X));
+          case FIGURE_BELOW -> binary((one, other) -> Plane.precedes(one, other, Plane.Y));
+          case FIGURE_ABOVE -> binary((one, other) -> Plane.precedes(other, one, Plane.Y));
           case SAME_FIGURE -> binary(Plane::isSame);
         };
     return function.appending();
@@ -130,6 +159,12 @@ public enum GeometryFunction implements ComputedFunction {
 
   private static @Nullable Double coordinate(Figure point, int axis) {
     return axis == 0 || axis == 1 ? point.numbers()[axis] : null;
+  }
+
+  private static byte @Nullable [] point(Figure figure, int index) {
+    return index < 0 || index >= figure.points()
+        ? null
+        : Figure.of(ExtendedKind.POINT, figure.x(index), figure.y(index)).encode();
   }
 
   private static Figure make(ExtendedKind kind, Arguments args, int row) {

@@ -2,11 +2,16 @@ package io.phenixdb.executor.function.geometry;
 
 import io.phenixdb.executor.value.geometry.Figure;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures and relations of figures. A point counts as a circle or box of size 0. Stateless. */
 final class Plane {
+  static final int X = 0;
+  static final int Y = 1;
+
   private Plane() {}
 
   /** The area of a box, a circle or a closed path; null for an open path. */
@@ -55,8 +60,81 @@ final class Plane {
     return Figure.of(figure.kind(), numbers).opened(figure.isOpen());
   }
 
-  /** The distance of two circles. */
+  /** A box as a polygon, clockwise from its lower left corner. */
+  static Figure corners(Figure box) {
+    return Figure.of(
+        ExtendedKind.POLYGON,
+        box.x(1),
+        box.y(1),
+        box.x(1),
+        box.y(0),
+        box.x(0),
+        box.y(0),
+        box.x(0),
+        box.y(1));
+  }
+
+  static Figure circumcircle(Figure box) {
+    Figure center = center(box);
+    return Figure.of(ExtendedKind.CIRCLE, center.x(0), center.y(0), centerDistance(center, box));
+  }
+
+  /** Whether one figure ends before another one begins, along an axis. */
+  static boolean precedes(Figure one, Figure other, int axis) {
+    double slack = one.kind() == ExtendedKind.POLYGON ? 0 : Figure.EPSILON;
+    return along(one, axis).max().orElseThrow() + one.radius() + slack
+        < along(other, axis).min().orElseThrow() - other.radius();
+  }
+
+  private static DoubleStream along(Figure figure, int axis) {
+    return IntStream.range(0, figure.points()).mapToDouble(axis == X ? figure::x : figure::y);
+  }
+
+  /** Whether two polygons have a point in common. */
+  static boolean overlaps(Figure one, Figure other) {
+    return hasVertexIn(one, other)
+        || hasVertexIn(other, one)
+        || IntStream.range(0, one.points())
+            .anyMatch(i ->
+                IntStream.range(0, other.points())
+                    .anyMatch(j -> separates(one, i, other, j) && separates(other, j, one, i)));
+  }
+
+  private static boolean hasVertexIn(Figure one, Figure other) {
+    return IntStream.range(0, one.points()).anyMatch(i -> encloses(other, one.x(i), one.y(i)));
+  }
+
+  /**
+   * Whether the ends of another polygon's edge lie on opposite sides of the line through an edge.
+   */
+  private static boolean separates(Figure one, int edge, Figure other, int otherEdge) {
+    double dx = one.x(edge + 1) - one.x(edge);
+    double dy = one.y(edge + 1) - one.y(edge);
+    IntToDoubleFunction side =
+        end -> Math.signum(dx * (other.y(end) - one.y(edge)) - dy * (other.x(end) - one.x(edge)));
+    return side.applyAsDouble(otherEdge) * side.applyAsDouble(otherEdge + 1) < 0;
+  }
+
+  private static double edgeDistance(Figure polygon, int edge, Figure point) {
+    double dx = polygon.x(edge + 1) - polygon.x(edge);
+    double dy = polygon.y(edge + 1) - polygon.y(edge);
+    double x = point.x(0) - polygon.x(edge);
+    double y = point.y(0) - polygon.y(edge);
+    double share =
+        dx == 0 && dy == 0 ? 0 : Math.clamp((x * dx + y * dy) / (dx * dx + dy * dy), 0, 1);
+    return Math.hypot(x - share * dx, y - share * dy);
+  }
+
+  /** The distance of two circles, or of a polygon and a point. */
   static double distance(Figure one, Figure other) {
+    if (one.kind() == ExtendedKind.POLYGON) {
+      return contains(one, other)
+          ? 0
+          : IntStream.range(0, one.points())
+              .mapToDouble(edge -> edgeDistance(one, edge, other))
+              .min()
+              .orElseThrow();
+    }
     return Math.max(0, centerDistance(one, other) - (one.radius() + other.radius()));
   }
 

@@ -26,7 +26,6 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -92,11 +91,7 @@ final class CallBinder {
     if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
       return new VariadicCalls(binder).bind(name, call, scope);
     }
-    boolean figureOfText =
-        FIGURES.contains(name)
-            && call.operandCount() == 1
-            && call.operand(0) instanceof SqlCharStringLiteral;
-    if (!known || !isBuiltInSchema(call) || figureOfText) {
+    if (!known || !isBuiltInSchema(call)) {
       return notBuiltIn(call, binder.bind(argumentValues(call), scope));
     }
     SqlCall arranged =
@@ -107,6 +102,12 @@ final class CallBinder {
         binder.bind(
             arranged.getOperandList().stream().filter(Objects::nonNull).toList(),
             CONDITIONAL.contains(name) ? scope.conditional() : scope);
+    if (FIGURES.contains(name)
+        && arguments.size() == 1
+        && (Expressions.isFlexible(arguments.getFirst())
+            || Expressions.typeOf(arguments.getFirst()).isCharacter())) {
+      return notBuiltIn(call, arguments);
+    }
     return binder
         .functions()
         .call(new Call(name.equals("TIME_BUCKET") ? nameOf(arranged) : name, arguments, call));

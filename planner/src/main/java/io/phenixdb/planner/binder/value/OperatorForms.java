@@ -18,6 +18,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -245,7 +246,8 @@ final class OperatorForms {
     if (Casts.isText(call.type(0)) && position.equals(make.integer(0))) {
       return functions.call(call.to("LEFT", container, make.integer(1)));
     }
-    if (call.type(0).is(ExtendedKind.POINT)) {
+    if (Stream.of(ExtendedKind.POINT, ExtendedKind.BOX, ExtendedKind.LSEG)
+        .anyMatch(call.type(0)::is)) {
       return functions.call(call.to("$POINT_COORDINATE", container, position));
     }
     if (call.type(0).kind() == TypeKind.VECTOR) {
