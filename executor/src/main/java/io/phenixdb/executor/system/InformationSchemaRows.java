@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.system.postgres.ColumnDefaults;
+import io.phenixdb.executor.system.postgres.InformationSchemaTexts;
 import io.phenixdb.planner.ViewTraits;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
@@ -161,7 +161,7 @@ final class InformationSchemaRows {
             described.position(),
             reading.execution().postgresOutput() == null
                 ? column.defaultSql()
-                : ColumnDefaults.text(column, reading.catalog()),
+                : InformationSchemaTexts.text(column, reading.catalog()),
             column.nullable() ? "YES" : "NO",
             words.name(),
             words.length(),
@@ -221,11 +221,14 @@ final class InformationSchemaRows {
 
   void views(Reading reading, RowSink sink) {
     for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+      ViewDefinition current = PartitionViews.current(view, reading.catalog());
       sink.add(
           reading.database(),
           reading.schema(view.name().schema()),
           view.name().name(),
-          PartitionViews.current(view, reading.catalog()).sql(),
+          reading.execution().postgresOutput() == null
+              ? current.sql()
+              : InformationSchemaTexts.text(current),
           view.check() == null ? "NONE" : view.check().name(),
           updatable(view, reading),
           updatable(view, reading),

@@ -6,13 +6,17 @@ import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The defaults of columns as information_schema shows them to PostgreSQL's clients. Stateless. */
-public final class ColumnDefaults {
-  private ColumnDefaults() {}
+/**
+ * The defaults of columns and the queries of views as information_schema shows them to PostgreSQL's
+ * clients. Stateless.
+ */
+public final class InformationSchemaTexts {
+  private InformationSchemaTexts() {}
 
   /** Names stay as they were written. */
   private static final class Written implements ObjectNaming {
@@ -48,5 +52,10 @@ public final class ColumnDefaults {
   public static @Nullable String text(ColumnDefinition column, Catalog catalog) {
     String sql = Attribute.defaultValue(column, catalog);
     return sql == null ? null : PostgresText.expression(sql, new Written());
+  }
+
+  /** The query of a view in PostgreSQL's words. */
+  public static String text(ViewDefinition view) {
+    return PostgresText.view(view.sql(), view.columnNames(), false, new Written());
   }
 }
