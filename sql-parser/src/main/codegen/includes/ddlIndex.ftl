@@ -40,6 +40,7 @@ void AddIndexColumn(List<SqlNode> list) :
 {
     SqlNode e;
     final SqlIdentifier collation;
+    final SqlNodeList options;
     SqlIdentifier operatorClass = null;
     boolean descending = false;
     boolean nullsFirst = false;
@@ -55,7 +56,10 @@ void AddIndexColumn(List<SqlNode> list) :
         <LPAREN> { s = span(); } e = Expression(ExprContext.ACCEPT_SUB_QUERY) <RPAREN>
     )
     [ <COLLATE> collation = CollationName() { e = CollateOperator.of(e, collation); } ]
-    [ LOOKAHEAD(1, { operatorClassAhead() }) operatorClass = SimpleIdentifier() ]
+    [
+        LOOKAHEAD(1, { operatorClassAhead() }) operatorClass = SimpleIdentifier()
+        [ options = OptionList() { IndexSpellings.checkClassOptions(options); } ]
+    ]
     [ <ASC> | <DESC> { descending = true; nullsFirst = true; } ]
     [ <NULLS> ( <FIRST> { nullsFirst = true; } | <LAST> { nullsFirst = false; } ) ]
     { list.add(new IndexColumn(s.end(this), e, operatorClass, descending, nullsFirst)); }

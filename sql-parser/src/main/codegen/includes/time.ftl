@@ -197,9 +197,37 @@ PartitionClause Partitioning() :
 {
     <PARTITION> { s = span(); } <BY>
     ( <RANGE> { method = new SqlIdentifier("range", getPos()); } | method = SimpleIdentifier() )
-    key = PartitionValues()
+    key = PartitionKey()
     [ width = Interval() ]
     { return PartitionClause.of(s.end(this), method, key, width); }
+}
+
+SqlNodeList PartitionKey() :
+{
+    final Span s;
+    final List<SqlNode> parts = new ArrayList<SqlNode>();
+}
+{
+    <LPAREN> { s = span(); }
+    AddPartitionKeyPart(parts) ( <COMMA> AddPartitionKeyPart(parts) )*
+    <RPAREN>
+    { return new SqlNodeList(parts, s.end(this)); }
+}
+
+void AddPartitionKeyPart(List<SqlNode> parts) :
+{
+    final SqlIdentifier operatorClass;
+}
+{
+    AddExpression(parts, ExprContext.ACCEPT_NON_QUERY)
+    [
+        operatorClass = SimpleIdentifier() {
+            final String name = operatorClass.getSimple();
+            if (!IndexSpellings.isDefaultOrder(name) || name.contains("_pattern_")) {
+                throw ParseError.unsupported(getPos(), "a partition key takes only the default operator class of its type", null);
+            }
+        }
+    ]
 }
 
 SqlNodeList PartitionValues() :

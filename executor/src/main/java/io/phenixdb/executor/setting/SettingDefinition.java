@@ -314,6 +314,12 @@ public record SettingDefinition(
             SettingDefinition::encoding),
         accepted("server_encoding", "UTF8", "Always UTF8.", "utf8", "utf-8"),
         accepted("standard_conforming_strings", "on", "Always on.", "on", "true", "1"),
+        accepted(
+            "default_text_search_config",
+            "pg_catalog.english",
+            "Always English.",
+            "english",
+            "pg_catalog.english"),
         accepted("integer_datetimes", "on", "Always on.", "on", "true", "1"),
         free("server_version", "15.0", "The release of PostgreSQL whose habits are followed."),
         free("server_version_num", "150000", "The same as a number."),

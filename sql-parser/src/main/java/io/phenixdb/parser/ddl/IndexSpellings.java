@@ -1,11 +1,15 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.vector.DistanceMetric;
 import java.math.BigDecimal;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -19,8 +23,20 @@ import org.jspecify.annotations.Nullable;
 public final class IndexSpellings {
 
   private static final BigDecimal ONE_HUNDRED = BigDecimal.valueOf(100);
+  private static final int MAX_SIGNATURE_BYTES = 2024;
+
+  /** Operator classes of PostgreSQL for the order that an index has anyway. */
+  private static final Pattern ORDER =
+      Pattern.compile(
+          "(?:text|varchar|bpchar)(?:_pattern)?_ops|(?:int[248]|float[48]|numeric|date|bool|uuid"
+              + "|time|timetz|timestamp|timestamptz|bytea|enum|array|interval|name|char|oid|inet|cidr|macaddr|money|bit|varbit|jsonb|citext|range|record)_ops");
 
   private IndexSpellings() {}
+
+  /** Returns whether an operator class compares as its type does. */
+  public static boolean isDefaultOrder(String operatorClass) {
+    return ORDER.matcher(operatorClass).matches();
+  }
 
   /** Returns the method of {@code USING name} in CREATE VECTOR INDEX. */
   public static CreateVectorIndex.Method method(SqlIdentifier name) {
@@ -56,6 +72,30 @@ public final class IndexSpellings {
       }
     }
     return percent;
+  }
+
+  /**
+   * Refuses the options of an operator class, except the size of GiST's signatures, which is a
+   * hint.
+   */
+  public static void checkClassOptions(SqlNodeList options) {
+    Set<String> unused = new HashSet<>(Set.of("siglen"));
+    for (SqlNode node : options) {
+      OptionEntry option = (OptionEntry) node;
+      if (!unused.remove(option.name()) || !isSignatureLength(option.value())) {
+        throw ParseError.unsupported(
+            node.getParserPosition(),
+            "an operator class takes no option but one siglen from 1 to " + MAX_SIGNATURE_BYTES,
+            null);
+      }
+    }
+  }
+
+  private static boolean isSignatureLength(@Nullable SqlNode value) {
+    return value instanceof SqlLiteral literal
+        && literal.toValue() instanceof String digits
+        && digits.matches("[1-9][0-9]{0,3}")
+        && Integer.parseInt(digits) <= MAX_SIGNATURE_BYTES;
   }
 
   /** Returns the statement, or the index that its method, expression or class asks for. */

@@ -94,9 +94,13 @@ final class IntegerFunctions {
     double low = args.doubleAt(1, row);
     double high = args.doubleAt(2, row);
     long count = args.longAt(3, row);
-    if (count < 1 || low == high || !Double.isFinite(low) || !Double.isFinite(high)) {
+    if (Double.isNaN(value)
+        || count < 1
+        || low == high
+        || !Double.isFinite(low)
+        || !Double.isFinite(high)) {
       throw Errors.invalidArgument(
-          "WIDTH_BUCKET needs two different finite bounds and at least one bucket");
+          "WIDTH_BUCKET needs a number, two different finite bounds and at least one bucket");
     }
     double share =
         Double.isFinite(high - low)

@@ -3,6 +3,8 @@ package io.phenixdb.planner.binder.value;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -24,6 +26,9 @@ final class OperatorFunctions {
       Map.of("PL", "+", "MI", "-", "MUL", "*", "DIV", "/");
   private static final Map<String, String> OF_NUMERICS =
       Map.of("ADD", "+", "SUB", "-", "MUL", "*", "DIV", "/");
+  private static final Map<String, String> RANGE_RELATIONS =
+      Map.of(
+          "CONTAINS", "@>", "CONTAINED_BY", "<@", "OVERLAPS", "&&", "BEFORE", "<<", "AFTER", ">>");
   private static final Map<String, SqlKind> COMPARISONS =
       Map.of(
           "EQ", SqlKind.EQUALS,
@@ -47,10 +52,30 @@ final class OperatorFunctions {
     addComparisons(forms, "TEXT_", DataType.VARCHAR);
     forms.put("TEXTEQ", forms.remove("TEXT_EQ"));
     forms.put("TEXTNE", forms.remove("TEXT_NE"));
+    addRangeOperators(forms);
     forms.put("TEXTCAT", operator("||", DataType.VARCHAR));
     forms.put("INT4INC", increment(DataType.INTEGER));
     forms.put("INT8INC", increment(DataType.BIGINT));
     forms.put("NUMERIC_INC", increment(DataType.NUMERIC));
+  }
+
+  private static void addRangeOperators(Map<String, Form> forms) {
+    Map<String, String> symbols =
+        new HashMap<>(Map.of("RANGE_MINUS", "-", "RANGE_UNION", "+", "RANGE_INTERSECT", "*"));
+    RANGE_RELATIONS.forEach((relation, symbol) -> {
+      for (String name :
+          List.of(
+              "RANGE_%s",
+              "RANGE_%s_MULTIRANGE", "MULTIRANGE_%s_RANGE", "MULTIRANGE_%s_MULTIRANGE")) {
+        symbols.put(name.formatted(relation), symbol);
+      }
+    });
+    for (String kind : List.of("RANGE", "MULTIRANGE")) {
+      symbols.put(kind + "_CONTAINS_ELEM", "@>");
+      symbols.put("ELEM_CONTAINED_BY_" + kind, "<@");
+    }
+    symbols.forEach((name, symbol) ->
+        forms.put(name, Form.of(2, (functions, call) -> functions.call(call.renamed(symbol)))));
   }
 
   private static Form operator(String symbol, DataType type) {

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +36,22 @@ public record IndexRenewal(DdlScope scope) {
     }
   }
 
-  /** Plans REINDEX. The index of a constraint is a part of its table and is left as it is. */
+  /**
+   * Plans REINDEX. The index of a constraint is a part of its table and is left as it is. A
+   * partition has the indexes of its table.
+   */
   public Command plan(Reindex statement) {
     SqlIdentifier name = statement.name();
     List<Index> indexes =
         switch (statement.object()) {
-          case TABLE -> of(scope.names().table(name));
+          case TABLE ->
+              of(
+                  scope.names().findTable(name) == null
+                          && scope.names().find(name, scope.catalog()::view)
+                              instanceof ViewDefinition view
+                          && scope.catalog().partitioned(view.id()) instanceof TableDefinition whole
+                      ? whole
+                      : scope.names().table(name));
           case SCHEMA -> {
             String schema = scope.context().schemaNamed(CatalogNames.last(name));
             scope.names().requireOwnSchema(name, schema);

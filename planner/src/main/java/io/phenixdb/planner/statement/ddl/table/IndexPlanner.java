@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.IndexColumn;
+import io.phenixdb.parser.ddl.IndexSpellings;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -32,11 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE INDEX over columns and expressions, of all rows or of some. */
 public record IndexPlanner(DdlScope scope) {
-  /** Operator classes of PostgreSQL for the order that an index has anyway. */
-  private static final Pattern ORDER =
-      Pattern.compile(
-          "(?:text|varchar|bpchar)(?:_pattern)?_ops|(?:int[248]|float[48]|numeric|date|bool|uuid"
-              + "|time|timetz|timestamp|timestamptz|bytea|enum|array|interval)_ops");
 
   /** Methods of PostgreSQL whose indexes an ordinary one replaces. */
   private static final Pattern ORDINARY = Pattern.compile("(?i)btree|hash");
@@ -248,7 +244,7 @@ public record IndexPlanner(DdlScope scope) {
       SqlIdentifier operatorClass = column.operatorClass();
       if (!unbuilt
           && operatorClass != null
-          && !ORDER.matcher(CatalogNames.last(operatorClass)).matches()) {
+          && !IndexSpellings.isDefaultOrder(CatalogNames.last(operatorClass))) {
         throw StatementErrors.at(
             operatorClass,
             SqlState.UNDEFINED_OBJECT,
