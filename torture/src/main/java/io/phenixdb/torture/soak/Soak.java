@@ -111,12 +111,9 @@ public final class Soak {
                     """)));
   }
 
-  /** A cluster with shards has no incremental backups. */
   private void backUp(Request request) throws SQLException {
-    Path folder =
-        work.resolve(
-            options.shards() ? "backup" + request.random().nextInt(Integer.MAX_VALUE) : "backup");
-    request.run("BACKUP DATABASE TO '" + folder.toString().replace("'", "''") + "'");
+    request.run(
+        "BACKUP DATABASE TO '" + work.resolve("backup").toString().replace("'", "''") + "'");
   }
 
   private void repeat(Task task, DataSource pool, SplittableRandom random, Sampler sampler) {
