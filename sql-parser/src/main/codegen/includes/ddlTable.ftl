@@ -875,6 +875,13 @@ SqlNode NamedAction() :
         (
             <CONSTRAINT> { kind = NamedAction.Kind.VALIDATE; } name = SimpleIdentifier()
         |
+            LOOKAHEAD({ getToken(1).kind != TRIGGER })
+            SimpleIdentifier() {
+                kind = getToken(0).image.equalsIgnoreCase("ALWAYS")
+                    ? NamedAction.Kind.ENABLE_ALWAYS : NamedAction.Kind.ENABLE_REPLICA;
+            }
+            <TRIGGER> name = SimpleIdentifier()
+        |
             <TRIGGER>
             (
                 ( <USER> | <ALL> ) {

@@ -1,6 +1,5 @@
 package io.phenixdb.parser;
 
-import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.TokenCursor;
 
 /** Finds the actions of an ALTER TABLE that tune PostgreSQL's storage and have no effect here. */
@@ -67,12 +66,6 @@ final class StorageProperties {
   }
 
   private static boolean seesProperty(TokenCursor cursor) {
-    if (cursor.sees("ENABLE", "ALWAYS") || cursor.sees("ENABLE", "REPLICA")) {
-      throw ParseError.unsupported(
-          cursor.place(),
-          "ENABLE ALWAYS and ENABLE REPLICA are not supported",
-          "write ENABLE TRIGGER; no trigger fires while session_replication_role is replica");
-    }
     int start = cursor.mark();
     String property;
     if (cursor.take("ALTER")) {

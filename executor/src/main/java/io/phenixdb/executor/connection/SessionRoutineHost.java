@@ -110,8 +110,8 @@ final class SessionRoutineHost implements RoutineHost {
   }
 
   @Override
-  public boolean firesTriggers() {
-    return !session.option(SettingDefinition.REPLICATION_ROLE).equals(SettingDefinition.REPLICA);
+  public boolean isReplica() {
+    return session.option(SettingDefinition.REPLICATION_ROLE).equals(SettingDefinition.REPLICA);
   }
 
   @Override

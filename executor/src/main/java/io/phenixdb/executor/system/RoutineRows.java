@@ -1,8 +1,7 @@
 package io.phenixdb.executor.system;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -115,7 +114,9 @@ final class RoutineRows {
                   name.name(),
                   order,
                   trigger.condition(),
-                  "EXECUTE FUNCTION " + function(reading, trigger.functionId()) + "()",
+                  "EXECUTE FUNCTION "
+                      + TriggerFunctions.of(trigger, reading.catalog()).name().name()
+                      + "()",
                   trigger.eachRow() ? "ROW" : "STATEMENT",
                   reading.catalog().timingOf(trigger))
               .set("action_reference_old_table", trigger.traits().oldTable())
@@ -125,10 +126,6 @@ final class RoutineRows {
         order++;
       }
     }
-  }
-
-  private static String function(Reading reading, long id) {
-    return requireNonNull(reading.catalog().function(id)).name().name();
   }
 
   /** What was granted on tables and views; their owners may do everything. */

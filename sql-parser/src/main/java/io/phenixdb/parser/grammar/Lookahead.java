@@ -176,6 +176,8 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
           "VALIDATE CONSTRAINT",
           "ALTER CONSTRAINT",
           "ENABLE TRIGGER",
+          "ENABLE ALWAYS",
+          "ENABLE REPLICA",
           "DISABLE TRIGGER" ->
           true;
       default -> false;

@@ -48,6 +48,8 @@ public record TriggerDefinition(
    * @param deferred whether it is put off unless SET CONSTRAINTS says otherwise
    * @param partitionId id of the view of the partition that it is for, or 0 for the whole table
    * @param disabledIn ids of the leaf partitions for whose rows it does not run; null for none
+   * @param firing null if it runs unless {@code session_replication_role} is {@code replica}
+   * @param builtIn its function, if the function id is 0
    */
   public record Options(
       @Nullable String oldTable,
@@ -56,9 +58,34 @@ public record TriggerDefinition(
       boolean deferred,
       boolean disabled,
       long partitionId,
-      @Nullable List<Long> disabledIn) {
+      @Nullable List<Long> disabledIn,
+      @Nullable Firing firing,
+      @Nullable BuiltIn builtIn) {
     /** Those of a trigger that declares none. */
-    public static final Options DEFAULT = new Options(null, null, false, false, false, 0, null);
+    public static final Options DEFAULT =
+        new Options(null, null, false, false, false, 0, null, null, null);
+  }
+
+  /** The word after ENABLE. */
+  public enum Firing {
+    ALWAYS,
+    REPLICA
+  }
+
+  /** The trigger functions that no user has defined. */
+  public enum BuiltIn {
+    TSVECTOR_UPDATE_TRIGGER,
+    TSVECTOR_UPDATE_TRIGGER_COLUMN,
+    SUPPRESS_REDUNDANT_UPDATES_TRIGGER
+  }
+
+  /**
+   * Whether it runs in a session, given whether its {@code session_replication_role} is replica.
+   */
+  public boolean fires(boolean replica) {
+    Firing firing = traits().firing();
+    return !traits().disabled()
+        && (firing == Firing.ALWAYS || replica == (firing == Firing.REPLICA));
   }
 
   /** Its options. */
@@ -92,7 +119,9 @@ public record TriggerDefinition(
             old.deferred(),
             old.disabled(),
             partitionId,
-            old.disabledIn()));
+            old.disabledIn(),
+            old.firing(),
+            old.builtIn()));
   }
 
   /** The same under another name. */
@@ -117,7 +146,8 @@ public record TriggerDefinition(
   }
 
   /** The same, switched off, or switched on for all but some leaf partitions. */
-  public TriggerDefinition disabled(boolean wanted, Collection<Long> partitions) {
+  public TriggerDefinition disabled(
+      boolean wanted, Collection<Long> partitions, @Nullable Firing firing) {
     Options old = traits();
     Options other =
         new Options(
@@ -127,7 +157,9 @@ public record TriggerDefinition(
             old.deferred(),
             wanted,
             old.partitionId(),
-            partitions.isEmpty() ? null : List.copyOf(partitions));
+            partitions.isEmpty() ? null : List.copyOf(partitions),
+            firing,
+            old.builtIn());
     return new TriggerDefinition(
         id,
         name,

@@ -34,8 +34,8 @@ public interface RoutineHost {
   /** The rules of tables for rows that no plan has computed. */
   RowRules rowRules();
 
-  /** Whether the session fires triggers. */
-  boolean firesTriggers();
+  /** Whether {@code session_replication_role} is {@code replica}. */
+  boolean isReplica();
 
   /** Tells the client something. */
   void notice(Notice notice);

@@ -15,6 +15,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
@@ -68,7 +69,7 @@ public final class RoutineRunner implements Routines {
 
   @Override
   public Triggers triggers() {
-    return host.transaction().catalog().triggers().isEmpty() || !host.firesTriggers()
+    return host.transaction().catalog().triggers().isEmpty()
         ? Triggers.NONE
         : new TriggerQueue(this, host);
   }
@@ -356,8 +357,7 @@ public final class RoutineRunner implements Routines {
   }
 
   private Frame frame(TriggerCall call) {
-    FunctionDefinition function =
-        requireNonNull(host.transaction().catalog().function(call.trigger().functionId()));
+    FunctionDefinition function = TriggerFunctions.of(call.trigger(), host.transaction().catalog());
     return new Frame(
         new InterpretedFunction(function, InterpretedFunction.Shape.VALUE, null),
         call.trigger().id(),

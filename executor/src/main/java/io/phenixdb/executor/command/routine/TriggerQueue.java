@@ -95,7 +95,7 @@ final class TriggerQueue implements Triggers {
         table.id(),
         id ->
             host.transaction().catalog().triggersOf(id).stream()
-                .filter(trigger -> !trigger.traits().disabled())
+                .filter(trigger -> trigger.fires(host.isReplica()))
                 .toList());
   }
 

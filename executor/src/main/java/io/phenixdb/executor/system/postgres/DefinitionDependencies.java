@@ -74,9 +74,11 @@ final class DefinitionDependencies {
           .forEach(user -> add(address(Reference.to(user.id())), Reference.to(type.id())));
     }
     for (TriggerDefinition trigger : rows.wanted().triggers()) {
-      add(
-          new Address("pg_trigger", ObjectIds.of(trigger.id())),
-          Reference.to(trigger.functionId()));
+      if (trigger.traits().builtIn() == null) {
+        add(
+            new Address("pg_trigger", ObjectIds.of(trigger.id())),
+            Reference.to(trigger.functionId()));
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.RoutineText;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -100,8 +101,7 @@ final class FunctionTexts {
         trigger.events().stream()
             .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
             .collect(Collectors.joining(" OR "));
-    FunctionDefinition function =
-        Objects.requireNonNull(objects.catalog().function(trigger.functionId()));
+    FunctionDefinition function = TriggerFunctions.of(trigger, objects.catalog());
     String arguments =
         trigger.arguments().stream()
             .map(argument -> "'" + argument.replace("'", "''") + "'")

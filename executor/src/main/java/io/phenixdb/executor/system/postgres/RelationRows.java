@@ -280,7 +280,11 @@ final class RelationRows {
           "tgtype",
           kind,
           "tgenabled",
-          trigger.traits().disabled() ? 'D' : 'O',
+          trigger.traits().disabled()
+              ? 'D'
+              : trigger.traits().firing() instanceof TriggerDefinition.Firing firing
+                  ? firing.name().charAt(0)
+                  : 'O',
           "tgdeferrable",
           trigger.traits().deferrable(),
           "tginitdeferred",

@@ -348,6 +348,11 @@ public final class DumpScript {
           .forEach(trigger ->
               add(statements.alter("DISABLE TRIGGER " + Identifiers.text(trigger.name()))));
       for (TriggerDefinition trigger : catalog.triggersOf(table.id())) {
+        if (trigger.traits().firing() instanceof TriggerDefinition.Firing firing) {
+          add(
+              statements.alter(
+                  "ENABLE " + firing + " TRIGGER " + Identifiers.text(trigger.name())));
+        }
         for (long id : trigger.disabledPartitions()) {
           if (catalog.view(id) instanceof ViewDefinition partition
               && table.equals(catalog.partitioned(id))) {

@@ -1,8 +1,7 @@
 package io.phenixdb.planner.printer.dump;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
@@ -136,7 +135,7 @@ public final class RoutineText {
             : trigger.columns().stream()
                 .map(Identifiers::text)
                 .collect(Collectors.joining(", ", " OF ", ""));
-    FunctionDefinition function = requireNonNull(catalog.function(trigger.functionId()));
+    FunctionDefinition function = TriggerFunctions.of(trigger, catalog);
     return "CREATE %sTRIGGER %s %s %s ON %s%s FOR EACH %s%s EXECUTE FUNCTION %s(%s)"
         .formatted(
             trigger.traits().deferrable() ? "CONSTRAINT " : "",

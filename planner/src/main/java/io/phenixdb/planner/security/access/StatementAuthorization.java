@@ -321,7 +321,9 @@ public final class StatementAuthorization {
       case CatalogChange.DropFunction drop -> function(drop.functionId(), false);
       case CatalogChange.PutTrigger put -> {
         trigger(put.trigger(), created);
-        check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
+        if (put.trigger().traits().builtIn() == null) {
+          check.requireFunction(requireNonNull(catalog.function(put.trigger().functionId())));
+        }
       }
       case CatalogChange.DropTrigger drop -> trigger(catalog.trigger(drop.triggerId()), created);
       // RolePlanner and GrantPlanner make these after checks of their own.

@@ -24,6 +24,10 @@ public final class NamedAction extends SyntaxNode {
     DROP_EXPRESSION_IF_EXISTS("ALTER COLUMN", "DROP EXPRESSION IF EXISTS"),
     /** Switches a trigger on; all of them for the names {@code user} and {@code all}. */
     ENABLE_TRIGGER("ENABLE TRIGGER", ""),
+    /** Lets a trigger run whatever {@code session_replication_role} is. */
+    ENABLE_ALWAYS("ENABLE ALWAYS TRIGGER", ""),
+    /** Lets it run only while that is {@code replica}. */
+    ENABLE_REPLICA("ENABLE REPLICA TRIGGER", ""),
     /** Switches a trigger off; all of them for the names {@code user} and {@code all}. */
     DISABLE_TRIGGER("DISABLE TRIGGER", ""),
     /** Lets a foreign key be checked at the end of each statement. */

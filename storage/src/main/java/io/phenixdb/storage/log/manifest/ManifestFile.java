@@ -129,7 +129,11 @@ public final class ManifestFile {
     if (!catalog.restricted().isEmpty()
         || hasNewKindOfObject(catalog)
         || hasTypeOfFifteenthVersion(catalog)
-        || catalog.triggers().stream().anyMatch(trigger -> !trigger.disabledPartitions().isEmpty())
+        || catalog.triggers().stream()
+            .anyMatch(trigger ->
+                !trigger.disabledPartitions().isEmpty()
+                    || trigger.traits().firing() != null
+                    || trigger.traits().builtIn() != null)
         || catalog.views().stream().anyMatch(view -> view.sql().equals(ViewDefinition.DERIVED))
         || foreignKeys(catalog)
             .anyMatch(key ->

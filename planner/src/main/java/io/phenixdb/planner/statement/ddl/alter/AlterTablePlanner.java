@@ -320,7 +320,7 @@ public record AlterTablePlanner(DdlScope scope) {
       case NOT_DEFERRABLE -> new ConstraintStates(alteration, action).time(false, false);
       case DEFERRABLE -> new ConstraintStates(alteration, action).time(true, false);
       case DEFERRED -> new ConstraintStates(alteration, action).time(true, true);
-      case ENABLE_TRIGGER, DISABLE_TRIGGER ->
+      case ENABLE_TRIGGER, ENABLE_ALWAYS, ENABLE_REPLICA, DISABLE_TRIGGER ->
           new TriggerStates(scope, alteration, action).plan(alteration.table.id());
     }
   }

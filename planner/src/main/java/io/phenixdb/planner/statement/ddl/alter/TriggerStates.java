@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans ENABLE TRIGGER and DISABLE TRIGGER. PostgreSQL enforces a foreign key by triggers on both
@@ -66,7 +67,7 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
    */
   private TriggerDefinition switched(TriggerDefinition trigger, long relationId) {
     if (relationId == alteration.table.id() || relationId == trigger.relationId()) {
-      return trigger.disabled(disables(), List.of());
+      return trigger.disabled(disables(), List.of(), firing());
     }
     Set<Long> off =
         new TreeSet<>(
@@ -74,7 +75,7 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
                 ? leaves(trigger.relationId())
                 : trigger.disabledPartitions());
     leaves(relationId).forEach(disables() ? off::add : off::remove);
-    return trigger.disabled(false, off);
+    return trigger.disabled(false, off, trigger.traits().firing());
   }
 
   /** The ids of the leaf partitions of the table or of one of its partitions. */
@@ -86,6 +87,14 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
         .filter(each -> each.partitioning() == null)
         .map(Partitioning.Partition::viewId)
         .toList();
+  }
+
+  private TriggerDefinition.@Nullable Firing firing() {
+    return switch (action.action()) {
+      case ENABLE_ALWAYS -> TriggerDefinition.Firing.ALWAYS;
+      case ENABLE_REPLICA -> TriggerDefinition.Firing.REPLICA;
+      default -> null;
+    };
   }
 
   private boolean disables() {

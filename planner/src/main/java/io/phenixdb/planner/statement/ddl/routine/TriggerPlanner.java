@@ -5,6 +5,7 @@ import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -42,7 +43,7 @@ public record TriggerPlanner(DdlScope scope) {
         CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
       }
     }
-    FunctionDefinition function = function(statement);
+    TriggerDefinition.BuiltIn builtIn = builtIn(statement, table);
     CreateTrigger.Options options = clauses.options();
     TriggerDefinition trigger =
         new TriggerDefinition(
@@ -54,7 +55,7 @@ public record TriggerPlanner(DdlScope scope) {
             clauses.columns(),
             clauses.condition(),
             clauses.eachRow(),
-            function.id(),
+            builtIn == null ? function(statement).id() : 0,
             clauses.arguments(),
             new TriggerDefinition.Options(
                 options.oldTable(),
@@ -63,7 +64,9 @@ public record TriggerPlanner(DdlScope scope) {
                 options.deferred(),
                 false,
                 table == null || table.id() == subject.id() ? 0 : subject.id(),
-                null));
+                null,
+                null,
+                builtIn));
     check(statement, trigger, table);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
   }
@@ -148,6 +151,35 @@ public record TriggerPlanner(DdlScope scope) {
               new StoredText(
                   StoredText.Kind.TRIGGER, table.id(), trigger.id(), trigger.name(), condition));
     }
+  }
+
+  /** The built-in function that the statement names, unless a user has defined one of that name. */
+  private TriggerDefinition.@Nullable BuiltIn builtIn(
+      CreateTrigger statement, @Nullable TableDefinition table) {
+    CreateTrigger.Clauses clauses = statement.clauses();
+    TriggerDefinition.BuiltIn function = TriggerFunctions.named(clauses.function());
+    if (function == null
+        || !UserFunctionNames.named(clauses.function(), scope.context()).isEmpty()) {
+      return null;
+    }
+    boolean ofWords = function != TriggerDefinition.BuiltIn.SUPPRESS_REDUNDANT_UPDATES_TRIGGER;
+    List<String> events = ofWords ? List.of("INSERT", "UPDATE") : List.of("UPDATE");
+    String name = clauses.function().getLast();
+    if (table == null
+        || !clauses.before()
+        || !clauses.eachRow()
+        || !events.containsAll(clauses.events())) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "%s must run BEFORE %s, FOR EACH ROW".formatted(name, String.join(" or ", events)));
+    } else if (ofWords && clauses.arguments().size() <= TriggerFunctions.BEFORE_TEXTS) {
+      throw StatementErrors.at(
+          statement,
+          SqlState.INVALID_ARGUMENT,
+          name + " takes a tsvector column, a configuration and at least one text column");
+    }
+    return function;
   }
 
   private FunctionDefinition function(CreateTrigger statement) {
