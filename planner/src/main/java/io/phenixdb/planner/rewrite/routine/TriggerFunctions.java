@@ -41,7 +41,8 @@ public final class TriggerFunctions {
 
   /** The function that a trigger runs. */
   public static FunctionDefinition of(TriggerDefinition trigger, Catalog catalog) {
-    if (!(trigger.traits().builtIn() instanceof BuiltIn function)) {
+    BuiltIn function = trigger.traits().builtIn();
+    if (function == null) {
       return requireNonNull(catalog.function(trigger.functionId()));
     }
     List<String> arguments = trigger.arguments();
