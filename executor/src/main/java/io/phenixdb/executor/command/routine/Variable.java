@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command.routine;
 
-import io.phenixdb.executor.session.transaction.Cursor;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.parser.routine.Block;
