@@ -1,10 +1,15 @@
 package io.phenixdb.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
 class GateTest {
@@ -27,5 +32,36 @@ class GateTest {
     assertFalse(gate.admits(entries(5, 6)));
     assertTrue(gate.admits(entries(6)));
     assertTrue(gate.admits(entries()));
+  }
+
+  @Test
+  void aRepeatOnAnotherStreamWaitsForTheFirstAppend() throws InterruptedException {
+    Gate gate = new Gate();
+    AtomicInteger appended = new AtomicInteger();
+    gate.open(group, _ -> {}, _ -> appended.get() > 0);
+    Thread repeat = new Thread(() -> append(gate, appended::incrementAndGet));
+    append(
+        gate,
+        () -> {
+          repeat.start();
+          while (repeat.isAlive() && repeat.getState() != Thread.State.BLOCKED) {
+            Thread.onSpinWait();
+          }
+          appended.incrementAndGet();
+        });
+    repeat.join();
+    assertEquals(1, appended.get());
+  }
+
+  private void append(Gate gate, Runnable store) {
+    Object server =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {RaftServer.class},
+            (_, _, _) -> {
+              store.run();
+              return new CompletableFuture<>();
+            });
+    var _ = gate.append(entries(1), (RaftServer) server);
   }
 }
