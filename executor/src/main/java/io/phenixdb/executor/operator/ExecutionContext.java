@@ -57,7 +57,10 @@ public final class ExecutionContext implements EvaluationContext {
   private final StatementProgress progress;
   private final StatementResources resources;
   private final @Nullable QueryProfile profile;
+
+  /** Shared with forks, which read it while a broadcast join adds its input. */
   private final Map<String, MaterializedRows> workingTables;
+
   private final boolean forked;
   private boolean alone;
   private @Nullable ScanStatistics reads;
@@ -101,7 +104,7 @@ public final class ExecutionContext implements EvaluationContext {
         progress,
         resources,
         profile,
-        new HashMap<>(0),
+        new ConcurrentHashMap<>(),
         null);
   }
 
