@@ -1,9 +1,13 @@
 package io.phenixdb.parser.expression;
 
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlBinaryOperator;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.util.SqlShuttle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operator {@code &}. In PostgreSQL it binds as {@code |} does. Stored definitions and dumps
@@ -27,5 +31,22 @@ public final class BitwiseAnd {
     return AS_IN_POSTGRES.orElse(false)
         ? FunctionOperator.BIT_AND
         : SqlStdOperatorTable.BITAND_OPERATOR;
+  }
+
+  /** Returns a tree whose text has the same meaning with either precedence. */
+  public static SqlNode asCalls(SqlNode tree) {
+    return Objects.requireNonNull(
+        tree.accept(
+            new SqlShuttle() {
+              @Override
+              public @Nullable SqlNode visit(SqlCall call) {
+                SqlNode visited = super.visit(call);
+                return visited instanceof SqlCall and
+                        && and.getOperator().equals(SqlStdOperatorTable.BITAND_OPERATOR)
+                    ? FunctionOperator.BIT_AND.createCall(
+                        and.getParserPosition(), and.getOperandList())
+                    : visited;
+              }
+            }));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.printer.postgres;
 
+import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.syntax.Calls;
@@ -41,7 +42,7 @@ public final class PostgresText {
    */
   public static String view(
       String canonical, List<String> columns, boolean pretty, ObjectNaming naming) {
-    SqlNode query = RelationNames.replaced(StoredSql.query(canonical), naming::parts);
+    SqlNode query = prepared(StoredSql.query(canonical), naming);
     List<SqlSelect> branches = new ArrayList<>();
     if (!columns.isEmpty() && takesAliases(query, columns.size(), branches)) {
       branches.forEach(select ->
@@ -53,6 +54,10 @@ public final class PostgresText {
       query = named(query, columns);
     }
     return new QueryText(naming, pretty).top(query) + ";";
+  }
+
+  private static SqlNode prepared(SqlNode stored, ObjectNaming naming) {
+    return BitwiseAnd.asCalls(RelationNames.replaced(stored, naming::parts));
   }
 
   /** Whether no clause depends on the names of a query's columns; collects its select lists. */
@@ -125,7 +130,7 @@ public final class PostgresText {
   public static String expression(String canonical, ObjectNaming naming) {
     QueryText text = new QueryText(naming, false);
     return StoredSql.expressions(canonical).stream()
-        .map(expression -> text.expression(RelationNames.replaced(expression, naming::parts)))
+        .map(expression -> text.expression(prepared(expression, naming)))
         .collect(Collectors.joining(", "));
   }
 
