@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.value;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +75,23 @@ final class OperatorFunctions {
       symbols.put(kind + "_CONTAINS_ELEM", "@>");
       symbols.put("ELEM_CONTAINED_BY_" + kind, "<@");
     }
-    symbols.forEach((name, symbol) ->
-        forms.put(name, Form.of(2, (functions, call) -> functions.call(call.renamed(symbol)))));
+    symbols.forEach((name, symbol) -> forms.put(name, rangeOperator(symbol)));
+  }
+
+  private static Form rangeOperator(String symbol) {
+    return Form.of(
+        2,
+        (functions, call) -> {
+          if (!holdsRanges(call.type(0)) && !holdsRanges(call.type(1))) {
+            throw call.undefined();
+          }
+          return functions.call(call.renamed(symbol));
+        });
+  }
+
+  private static boolean holdsRanges(DataType type) {
+    return type.extension() instanceof ExtendedKind kind
+        && (kind.boundType() != null || kind.rangeType() != null);
   }
 
   private static Form operator(String symbol, DataType type) {
