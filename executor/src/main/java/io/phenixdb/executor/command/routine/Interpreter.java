@@ -108,14 +108,7 @@ final class Interpreter {
         return range(loop, scope);
       }
       case Step.ForRows loop -> {
-        try (Rows rows = statements.all(loop.rows(), scope)) {
-          return each(
-              loop.label(),
-              loop.body(),
-              scope,
-              rows::next,
-              row -> assignments.assign(loop.targets(), row, scope));
-        }
+        return rows(loop, scope);
       }
       case Step.ForCursor loop -> {
         return cursor(loop, scope);
@@ -235,6 +228,16 @@ final class Interpreter {
       String label, List<Step> body, Scope scope, Stream<T> items, Consumer<T> assign) {
     Iterator<T> source = items.iterator();
     return each(label, body, scope, () -> source.hasNext() ? source.next() : null, assign);
+  }
+
+  private Step.@Nullable Jump rows(Step.ForRows loop, Scope scope) {
+    Consumer<Row> assign = row -> assignments.assign(loop.targets(), row, scope);
+    try (Rows rows = statements.all(loop.rows(), scope)) {
+      if (rows.count() == 0) {
+        assign.accept(new Row(rows.type(), null).orNulls());
+      }
+      return each(loop.label(), loop.body(), scope, rows::next, assign);
+    }
   }
 
   private Step.@Nullable Jump range(Step.ForRange loop, Scope outer) {

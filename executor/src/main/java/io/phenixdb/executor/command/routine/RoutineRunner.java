@@ -14,7 +14,6 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
-import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
@@ -54,6 +53,7 @@ public final class RoutineRunner implements Routines {
   private final RoutineHost host;
   private final RoutineCache cache;
   private final RoutineCursors cursors;
+  private final TriggerRelations relations;
   private int depth;
   private int triggerDepth;
 
@@ -63,6 +63,7 @@ public final class RoutineRunner implements Routines {
   /** A runner for a statement. */
   public RoutineRunner(RoutineHost host, RoutineCache cache) {
     this.host = host;
+    this.relations = new TriggerRelations(this, host);
     this.cache = cache;
     this.cursors = new RoutineCursors(host);
   }
@@ -306,19 +307,19 @@ public final class RoutineRunner implements Routines {
 
   private boolean isIn(TriggerCall call, long partitionId) {
     PartitionConditions conditions = new PartitionConditions(call.table());
-    return holds(
-        call,
-        conditions.within(partitionId, call.oldRow() == null ? RowVariables.NEW : RowVariables.OLD),
-        conditions::binding);
+    return holds(call, conditions.within(partitionId, call.rowVariable()), conditions::binding);
   }
 
   /** Evaluates a condition over OLD and NEW. */
   boolean holds(TriggerCall call, String condition, Function<Catalog, @Nullable Binding> binding) {
-    Statements statements =
-        new Statements(this, host, cache, frame(call).ofCondition(call.table(), binding));
+    Statements statements = overRows(call, binding);
     return statements.holds(
-        Sql.ofExpression(condition, -1),
-        TriggerVariables.of(call, false, Map.of(), statements.context()));
+        Sql.ofExpression(condition, -1), TriggerVariables.ofCondition(call, statements.context()));
+  }
+
+  /** Runs the stored expressions of a trigger's table over OLD and NEW. */
+  Statements overRows(TriggerCall call, Function<Catalog, @Nullable Binding> binding) {
+    return new Statements(this, host, cache, frame(call).ofCondition(call.table(), binding));
   }
 
   /**
@@ -332,7 +333,11 @@ public final class RoutineRunner implements Routines {
     Statements statements = new Statements(this, host, cache, frame);
     Scope scope =
         TriggerVariables.of(
-            call, cache.body(frame.definition()).columnsFirst(), tables, statements.context());
+            call,
+            relations.of(call, frame.definition().body()),
+            cache.body(frame.definition()).columnsFirst(),
+            tables,
+            statements.context());
     boolean counts = call.trigger().before() && call.trigger().eachRow();
     triggerDepth++;
     try {

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.Transaction;
@@ -22,5 +23,10 @@ public record TriggerCall(
   public boolean isDeferred(Transaction transaction) {
     return trigger.traits().deferrable()
         && transaction.constraintModes().defers(table, trigger.name(), trigger.traits().deferred());
+  }
+
+  /** The variable of the row that determines the partition. */
+  String rowVariable() {
+    return oldRow == null ? RowVariables.NEW : RowVariables.OLD;
   }
 }

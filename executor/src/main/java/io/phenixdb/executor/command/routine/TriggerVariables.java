@@ -7,6 +7,7 @@ import io.phenixdb.planner.rewrite.routine.RowVariables;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import java.util.Map;
@@ -17,13 +18,22 @@ import org.jspecify.annotations.Nullable;
 final class TriggerVariables {
   private TriggerVariables() {}
 
+  /** The variables of an expression that reads only OLD and NEW. */
+  static Scope ofCondition(TriggerCall call, ExecutionContext context) {
+    return of(call, call.trigger().relationId(), false, Map.of(), context);
+  }
+
   static Scope of(
-      TriggerCall call, boolean columnsFirst, Map<String, Rows> tables, ExecutionContext context) {
+      TriggerCall call,
+      long relationId,
+      boolean columnsFirst,
+      Map<String, Rows> tables,
+      ExecutionContext context) {
     TriggerDefinition trigger = call.trigger();
     QualifiedName table =
-        trigger.relationId() == call.table().id()
-            ? call.table().name()
-            : context.transaction().catalog().relationOf(trigger);
+        context.transaction().catalog().view(relationId) instanceof ViewDefinition view
+            ? view.name()
+            : call.table().name();
     Scope scope = new Scope("", columnsFirst, tables);
     DeclaredType.Row type = DeclaredType.Row.of(call.table());
     scope
@@ -38,7 +48,7 @@ final class TriggerVariables {
     scope.declare("tg_level", Value.of(trigger.eachRow() ? "ROW" : "STATEMENT"));
     scope.declare("tg_relname", scope.declare("tg_table_name", Value.of(table.name())));
     scope.declare("tg_table_schema", Value.of(context.schemaName(table.schema())));
-    scope.declare("tg_relid", Value.of(ObjectIds.of(trigger.relationId())));
+    scope.declare("tg_relid", Value.of(ObjectIds.of(relationId)));
     scope.declare("tg_nargs", new Value(DataType.INTEGER, (long) trigger.arguments().size()));
     scope.declare(
         "tg_argv",

@@ -99,8 +99,12 @@ public final class PartitionConditions {
 
   /** Whether the rows in two variables of a routine belong to different partitions. */
   public String areApart(String variable, String other) {
-    String select = "(SELECT " + objectId(table.id()) + " FROM ";
-    return select + candidate(variable) + ") <> " + select + candidate(other) + ")";
+    return objectIdOf(variable) + " <> " + objectIdOf(other);
+  }
+
+  /** The OID of the lowest partition that the row in a variable of a routine belongs to. */
+  public String objectIdOf(String variable) {
+    return "(SELECT " + objectId(table.id()) + " FROM " + candidate(variable) + ")";
   }
 
   private String candidate(String variable) {
