@@ -32,6 +32,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
@@ -64,8 +65,20 @@ class AutoTunerTest {
   private SampledStatistics tables;
   private AutoTuner tuner;
 
+  /** Without background tasks, since the database's own tuner drops the trials of another. */
   private void open(DatabaseOptions options) {
-    database = EmbeddedDatabase.open(options);
+    StorageOptions usual = options.storage();
+    StorageOptions quiet =
+        new StorageOptions(
+            usual.directory(),
+            true,
+            usual.durability(),
+            usual.groupMillis(),
+            usual.segmentRows(),
+            null,
+            false,
+            usual.clock());
+    database = EmbeddedDatabase.open(new DatabaseOptions(quiet, options.memoryBytes()));
     session = database.connect("");
     statistics = new StatementStatistics(clock, 100);
     tables = new SampledStatistics(database.engine(), ForeignSources.NONE);
