@@ -222,6 +222,7 @@ final class Balancer {
       return;
     }
     directory.ask(node, new ShardRequest.Drain(), Duration.ofMillis(LEADER_WAIT_MILLIS), alive);
+    directory.survey(); // A poll that overtook the request has hidden its reply.
     for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
       ClusterState state = survey.state(null);
       ShardState led = state.shards().get(shard - 1);
