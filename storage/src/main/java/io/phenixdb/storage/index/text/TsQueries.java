@@ -15,6 +15,9 @@ public final class TsQueries {
   private static final Pattern WEB_TERM =
       Pattern.compile("(-[-\\s]*+)?(?:\"([^\"]*+)\"?|([^\"" + SEPARATORS + "]++))");
 
+  private static final Pattern XML_ENTITY =
+      Pattern.compile("&(?:[A-Za-z_:][\\w:.-]*+|#\\d++|#[xX]\\p{XDigit}++);");
+
   private TsQueries() {}
 
   /** Reads the text form, whose words are as they are indexed; 42601 if it is malformed. */
@@ -28,9 +31,12 @@ public final class TsQueries {
     return new TsQueryParser(text, lexemes(analyzer)).parse();
   }
 
-  /** {@code plainto_tsquery}: all words of a text. */
+  /**
+   * {@code plainto_tsquery}: all words of a text, without XML entities. Phrases keep those, because
+   * they have positions in stored indexes.
+   */
   public static TsQuery plain(String text, TextAnalyzer analyzer) {
-    return lexemes(analyzer).all(text);
+    return lexemes(analyzer).all(XML_ENTITY.matcher(text).replaceAll(" "));
   }
 
   /** {@code phraseto_tsquery}: the words of a text in their order. */
