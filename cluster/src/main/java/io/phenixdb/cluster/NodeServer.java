@@ -245,6 +245,10 @@ final class NodeServer implements AutoCloseable {
     return peers;
   }
 
+  Replicator replicator() {
+    return replicator;
+  }
+
   Gate gate() {
     return gate;
   }

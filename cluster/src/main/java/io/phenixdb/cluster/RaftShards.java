@@ -88,6 +88,7 @@ final class RaftShards implements ShardHosting {
   void start() {
     Attached parts = parts();
     parts.host().server().service().serve(parts.service());
+    parts.host().server().replicator().onFailure(parts.host().engines()::countFailure);
     started = true;
     parts.replicas().start();
     Failover failover = new Failover(directory::noteFailure);

@@ -30,6 +30,7 @@ public final class Replicator implements AutoCloseable {
   private final Thread thread =
       Thread.ofPlatform().daemon().name("phenix-replicator").unstarted(this::run);
   private volatile boolean closed;
+  private volatile Runnable onFailure = () -> {};
 
   // Confined to the thread.
   private long nextBeatNanos = System.nanoTime();
@@ -45,6 +46,11 @@ public final class Replicator implements AutoCloseable {
   public Replicator(Dialer dialer, Duration heartbeat) {
     this.dialer = dialer;
     this.beatNanos = heartbeat.toNanos();
+  }
+
+  /** Names what counts the failures of its thread, for {@code phenix.background.failures}. */
+  public void onFailure(Runnable counter) {
+    onFailure = counter;
   }
 
   /** Starts its thread. */
@@ -87,6 +93,7 @@ public final class Replicator implements AutoCloseable {
         woken.set(false);
         work();
       } catch (RuntimeException | OutOfMemoryError e) {
+        onFailure.run();
         LOGGER.warn("the shared Raft streams are opened again", e);
         streams.values().forEach(AppendStream::close);
       }
