@@ -140,7 +140,7 @@ public final class FragmentPlanner {
 
   /** A join in the shards of its left input, which get all rows of the right one; or null. */
   private @Nullable Placement withBroadcast(PhysicalPlan join, Placement left, Placement right) {
-    if (!BroadcastInputs.pays(left, right, context.catalog().sharding().map().count())
+    if (!BroadcastInputs.pays(left, right, context.catalog().sharding().map().owners().length)
         || !ShardSafety.allows(join)) {
       return null;
     }
