@@ -3,13 +3,15 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The background work that an open engine repeats, and its intervals. */
 record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
   static final String MAINTENANCE = "maintenance";
   private static final long MAINTENANCE_PAUSE_MILLIS = 500;
-  private static final long INDEX_PAUSE_MILLIS = 50;
+  private static final Duration INDEX_PAUSE = Duration.ofMillis(50);
+  private static final Duration NO_INDEX_PAUSE = Duration.ofMillis(500);
   private static final long KEY_MERGE_PAUSE_MILLIS = 200;
   private static final long JOURNAL_PAUSE_MILLIS = 100;
   private static final long LEARNING_PAUSE_MILLIS = 1_000;
@@ -29,7 +31,14 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
     background.poll(MAINTENANCE, MAINTENANCE_PAUSE_MILLIS, activity, maintenance::maintainRows);
     background.poll(
         "key-merges", KEY_MERGE_PAUSE_MILLIS, activity, parts.checkpointer()::maintainKeys);
-    background.poll(IndexBuildWaiter.TASK, INDEX_PAUSE_MILLIS, activity, engine::maintainIndexes);
+    background.poll(
+        IndexBuildWaiter.TASK,
+        INDEX_PAUSE,
+        activity,
+        _ -> {
+          engine.maintainIndexes();
+          return engine.state().followers().isEmpty() ? NO_INDEX_PAUSE : INDEX_PAUSE;
+        });
     JournalFeeder journal = parts.journal();
     if (journal != null) {
       background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);

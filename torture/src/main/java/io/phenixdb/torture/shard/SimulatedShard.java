@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * ApplyQueue}. Its Raft log has one entry in flight, as with small commits. Confined to one thread.
  */
 final class SimulatedShard {
-  /** How long a decision waits for another record, with which it can share an entry. */
-  private static final double SHARING_MICROS = 20_000;
-
   /** How far ahead a leader logs the ceiling of its snapshots. */
   private static final double CEILING_MICROS = 300_000;
 
@@ -35,6 +32,7 @@ final class SimulatedShard {
 
   private List<Runnable> nextEntry = new ArrayList<>();
   private boolean inFlight;
+  private boolean urgent;
   private double ceilingMicros;
   private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
   private long clockMicros;
@@ -58,6 +56,7 @@ final class SimulatedShard {
     double now = nodes.time().nowMicros();
     if (ceilingMicros - now < CEILING_MICROS / 2 && renewal.isDone()) {
       renewal = new CompletableFuture<>();
+      urgent = true;
       replicate(() -> {
         ceilingMicros = now + CEILING_MICROS;
         renewal.complete(null);
@@ -114,17 +113,8 @@ final class SimulatedShard {
   /** Applies an intent in its turn, and logs the decision for the followers. */
   void decide(Intent intent) {
     applying.decide(intent.timestamp(), true, false);
-    List<Runnable> entry = nextEntry;
-    entry.add(() -> {});
-    nodes
-        .time()
-        .after(
-            SHARING_MICROS,
-            () -> {
-              if (!entry.isEmpty()) {
-                sendWhenDue();
-              }
-            });
+    delay.deferDecision(nowNanos());
+    replicate(() -> {});
   }
 
   private void replicate(Runnable committed) {
@@ -140,7 +130,7 @@ final class SimulatedShard {
     if (inFlight || nextEntry.isEmpty()) {
       return;
     }
-    long remainingNanos = delay.remainingNanos(nowNanos());
+    long remainingNanos = urgent ? 0 : delay.remainingNanos(nowNanos());
     if (remainingNanos > 0) {
       nodes.time().after(remainingNanos / 1000.0, this::sendWhenDue);
     } else {
@@ -152,6 +142,7 @@ final class SimulatedShard {
     List<Runnable> entry = nextEntry;
     nextEntry = new ArrayList<>();
     inFlight = true;
+    urgent = false;
     delay.sent(nowNanos());
     nodes.replicate(
         leader(),

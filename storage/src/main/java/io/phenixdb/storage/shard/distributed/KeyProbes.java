@@ -52,15 +52,22 @@ final class KeyProbes implements KeyProbing {
 
   /** Whether this node leads the shards of a probe, and they have no trace of its values. */
   boolean answer(Probe probe) {
+    for (int shard : probe.shards) {
+      if (node.participant(shard) instanceof ShardParticipant leader) {
+        var _ = leader.holdsLease(); // Expired leases are renewed side by side.
+      }
+    }
     return probe.shards.stream()
         .allMatch(shard ->
             node.participant(shard) instanceof ShardParticipant leader && isFree(probe, leader));
   }
 
   private static boolean isFree(Probe probe, ShardParticipant leader) {
+    if (!leader.awaitLease()) {
+      return false;
+    }
     CatalogVersion catalog = leader.state().published().catalog();
-    return leader.holdsLease()
-        && !leader.isReceivingRows()
+    return !leader.isReceivingRows()
         && catalog.version() == probe.catalogVersion
         && catalog.table(probe.tableId) instanceof TableDefinition table
         && !new KeyTraces(leader.system(), table, probe.key).existFor(probe.values);

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class ShardParticipant {
   /** How far ahead ceilings are logged, and so how long a new leader waits at most. */
   private static final long CEILING_MILLIS = 300;
 
+  /** For so long after a renewal has begun, short requests wait for it. */
+  private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   static final long POLL_MILLIS = 100;
 
   private final int shard;
@@ -48,6 +52,7 @@ final class ShardParticipant {
   private volatile long readyTerm;
   private volatile boolean stalled;
   private CompletableFuture<?> ceilingRequest = CompletableFuture.completedFuture(null);
+  private volatile long renewalDueNanos;
 
   /**
    * A commit that has proposed a timestamp, and is neither applied nor given up.
@@ -221,6 +226,7 @@ final class ShardParticipant {
 
   private synchronized CompletableFuture<?> renewCeiling(boolean isUrgent) {
     if (ceilingRequest.isDone()) {
+      renewalDueNanos = System.nanoTime() + RENEWAL_NANOS;
       ceilingRequest =
           commits().raiseCeiling(clock.now() + HybridClock.span(CEILING_MILLIS), isUrgent);
     }
@@ -274,7 +280,7 @@ final class ShardParticipant {
    */
   boolean servesNewest() {
     long term = commits().leadingTerm();
-    if (!holdsLease()) {
+    if (!awaitLease()) {
       return false;
     }
     for (Pending commit : pending.isEmpty() ? List.<Pending>of() : pendingIn(clock.now())) {
@@ -289,6 +295,19 @@ final class ShardParticipant {
   boolean holdsLease() {
     long term = commits().leadingTerm();
     return leads() && isUnderCeiling(clock.now()) && commits().leadingTerm() == term;
+  }
+
+  /** As {@link #holdsLease}, but it waits briefly for the renewal of a lease that has expired. */
+  boolean awaitLease() {
+    if (holdsLease()) {
+      return true;
+    }
+    if (!leads()) {
+      return false;
+    }
+    CompletableFuture<?> renewal = renewCeiling(true);
+    long millis = TimeUnit.NANOSECONDS.toMillis(renewalDueNanos - System.nanoTime());
+    return millis > 0 && QuorumWait.completes(renewal, millis) && holdsLease();
   }
 
   /** Whether a pending commit brings rows that another shard may have removed already. */

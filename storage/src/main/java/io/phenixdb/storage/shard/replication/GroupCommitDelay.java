@@ -16,6 +16,9 @@ public final class GroupCommitDelay {
   /** The newest round has this fraction of the weight in the mean. */
   private static final int SMOOTHING = 4;
 
+  /** Keeps a decision's wait below the time after which its intent counts as overdue. */
+  private static final int DECISION_ROUNDS = 6;
+
   private int waiting;
   private int carried;
   private int expected;
@@ -23,16 +26,40 @@ public final class GroupCommitDelay {
   private long sentNanos;
   private long roundNanos;
   private long dueNanos;
+  private boolean hasDeferred;
+  private long deferredDueNanos;
 
   /** A writer has proposed a commit. */
   public void arrived() {
     waiting++;
   }
 
+  /** A decision can share the entry of a later commit. It waits longer while rounds are slow. */
+  public void deferDecision(long nowNanos) {
+    deferUntil(nowNanos + Math.max(MAX_NANOS, DECISION_ROUNDS * roundNanos));
+  }
+
+  /** So can the renewal of a ceiling, which must come back before the old one is reached. */
+  void deferCeiling(long nowNanos) {
+    deferUntil(nowNanos + MAX_NANOS);
+  }
+
+  private void deferUntil(long nanos) {
+    if (!hasDeferred || nanos - deferredDueNanos < 0) {
+      deferredDueNanos = nanos;
+    }
+    hasDeferred = true;
+  }
+
+  boolean hasWriters() {
+    return waiting > 0;
+  }
+
   /** An entry leaves with the commits so far. */
   public void sent(long nowNanos) {
     carried = waiting;
     waiting = 0;
+    hasDeferred = false;
     inFlight = true;
     sentNanos = nowNanos;
   }
@@ -54,6 +81,9 @@ public final class GroupCommitDelay {
 
   /** How much longer the next entry waits; 0 if it goes now. */
   public long remainingNanos(long nowNanos) {
+    if (hasDeferred && !hasWriters()) {
+      return Math.max(0, deferredDueNanos - nowNanos);
+    }
     return isComplete() ? 0 : Math.max(0, dueNanos - nowNanos);
   }
 }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -35,16 +34,12 @@ import org.jspecify.annotations.Nullable;
  * lead meanwhile, it completes as soon as the shared log tells what became of them.
  */
 public final class ReplicatedLog implements CommitLog {
-  private static final long SHARING_MILLIS = 20;
 
   private final CommitLog own;
   private final SharedLog shared;
   private final EntryCipher sealing;
   private final DistributedCommits distributed = new DistributedCommits(this);
   private final List<RoleListener> listeners = new ArrayList<>();
-
-  private final Executor shortly =
-      CompletableFuture.delayedExecutor(SHARING_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** Guards what follows. */
   private final Object lock = new Object();
@@ -147,23 +142,19 @@ public final class ReplicatedLog implements CommitLog {
         queue.add(proposal);
         if (isUrgent) {
           urgent = true;
-          lock.notifyAll();
+        } else if (content.type() == LogRecordType.DECISION) {
+          delay.deferDecision(System.nanoTime());
         } else {
-          shortly.execute(() -> wakeProposerFor(proposal));
+          delay.deferCeiling(System.nanoTime());
+        }
+        if (isUrgent || !gathering) {
+          lock.notifyAll();
         }
         return proposal.future();
       }
     }
     fail(List.of(proposal));
     return proposal.future();
-  }
-
-  private void wakeProposerFor(Proposal waiting) {
-    synchronized (lock) {
-      if (queue.contains(waiting)) {
-        lock.notifyAll();
-      }
-    }
   }
 
   boolean isElected() {
@@ -263,8 +254,9 @@ public final class ReplicatedLog implements CommitLog {
       try {
         while (!closed) {
           long nanos = urgent ? 0 : delay.remainingNanos(System.nanoTime());
-          gathering = !queue.isEmpty() && nanos > 0;
-          if (gathering) {
+          boolean waits = !queue.isEmpty() && nanos > 0;
+          gathering = waits && delay.hasWriters();
+          if (waits) {
             TimeUnit.NANOSECONDS.timedWait(lock, nanos);
           } else if (queue.peek() instanceof Proposal head) {
             urgent = false;

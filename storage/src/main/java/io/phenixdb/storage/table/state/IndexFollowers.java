@@ -394,6 +394,11 @@ public final class IndexFollowers {
     return Batch.of(count, columns);
   }
 
+  /** Whether there is no index, and none is being built. */
+  public boolean isEmpty() {
+    return indexes.isEmpty() && inTheMaking.isEmpty();
+  }
+
   /** Background work of all indexes. */
   public void maintain() {
     RuntimeException failure = null;

@@ -64,4 +64,19 @@ class GroupCommitDelayTest {
     arrive(1);
     assertEquals(20 * MILLISECOND, delay.remainingNanos(now), ROUNDING_NANOS);
   }
+
+  @Test
+  void aDecisionWaitsForACommitTheLongerTheSlowerTheRoundsAre() {
+    rounds(1, 2);
+    delay.deferDecision(now);
+    assertEquals(20 * MILLISECOND, delay.remainingNanos(now));
+    rounds(1, 5_000);
+    delay.deferDecision(now);
+    delay.deferDecision(now + MILLISECOND);
+    assertEquals(120 * MILLISECOND, delay.remainingNanos(now), 6 * ROUNDING_NANOS);
+    delay.deferCeiling(now);
+    assertEquals(20 * MILLISECOND, delay.remainingNanos(now));
+    arrive(1);
+    assertEquals(0, delay.remainingNanos(now));
+  }
 }
