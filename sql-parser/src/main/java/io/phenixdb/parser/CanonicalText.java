@@ -1,6 +1,7 @@
 package io.phenixdb.parser;
 
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlPrefixOperator;
 import org.apache.calcite.sql.SqlWriter;
@@ -28,6 +29,11 @@ public final class CanonicalText {
           .withLineLength(0);
 
   private CanonicalText() {}
+
+  /** Returns the text of an expression, with parentheses if all of it is a subquery. */
+  public static String ofExpression(SqlNode expression) {
+    return expression.isA(SqlKind.QUERY) ? "(" + of(expression) + ")" : of(expression);
+  }
 
   /** Returns the text of a statement, query or expression. */
   public static String of(SqlNode node) {

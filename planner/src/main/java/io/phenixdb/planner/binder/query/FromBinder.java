@@ -207,7 +207,8 @@ final class FromBinder {
                 query.columns().get(i).name(),
                 values.get(i),
                 query.columns().get(i).origin(),
-                null))
+                null,
+                query.columns().get(i).computed()))
         .toList();
   }
 

@@ -93,7 +93,8 @@ final class Ordering {
     SelectList list =
         new SelectList(
             columns.stream()
-                .map(column -> new SelectList.Item(column.name(), column.value(), null))
+                .map(column ->
+                    new SelectList.Item(column.name(), column.value(), null, column.computed()))
                 .toList());
     List<RexNode> values = new ArrayList<>(rows.columns());
     List<RelFieldCollation> keys = new ArrayList<>();

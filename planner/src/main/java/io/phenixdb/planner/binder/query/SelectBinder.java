@@ -159,7 +159,8 @@ final class SelectBinder {
             new BoundQuery.Output(
                 item.name(),
                 item.origin(),
-                open && Untyped.of(item.value()) != null ? item.value() : null))
+                open && Untyped.of(item.value()) != null ? item.value() : null,
+                item.computed()))
         .toList();
   }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** The bound items of a select list, as GROUP BY and ORDER BY refer to them. Immutable. */
 record SelectList(List<Item> items) {
   /** One result column. */
-  record Item(String name, RexNode value, @Nullable Origin origin) {}
+  record Item(String name, RexNode value, @Nullable Origin origin, boolean computed) {}
 
   /** Binds the items. */
   static SelectList bind(SqlNodeList written, Scope scope, ExpressionBinder binder) {
@@ -40,8 +40,8 @@ record SelectList(List<Item> items) {
     for (SqlNode node : written) {
       List<Column> columns = expanded(node, scope, binder);
       if (columns != null) {
-        columns.forEach(
-            column -> items.add(new Item(column.name(), column.value(), column.origin())));
+        columns.forEach(column ->
+            items.add(new Item(column.name(), column.value(), column.origin(), column.computed())));
         continue;
       }
       SqlNode expression = SqlUtil.stripAs(node);
@@ -49,12 +49,17 @@ record SelectList(List<Item> items) {
           expression instanceof SqlIdentifier name
               ? binder.columns().column(name, scope)
               : new Column(
-                  "", value(expression, scope, binder), collected(expression, scope), null);
+                  "",
+                  value(expression, scope, binder),
+                  collected(expression, scope),
+                  null,
+                  expression.getKind() != SqlKind.CAST);
       items.add(
           new Item(
               Objects.requireNonNullElse(ItemNames.of(node), "column" + (items.size() + 1)),
               column.value(),
-              column.origin()));
+              column.origin(),
+              column.computed()));
     }
     return new SelectList(items);
   }

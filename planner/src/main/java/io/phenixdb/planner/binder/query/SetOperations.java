@@ -46,7 +46,10 @@ final class SetOperations {
           default -> LogicalMinus.create(rels, all);
         };
     return new BoundQuery(
-        rel, inputs.getFirst().names().stream().map(BoundQuery.Output::new).toList());
+        rel,
+        IntStream.range(0, inputs.getFirst().columns().size())
+            .mapToObj(i -> output(inputs, i))
+            .toList());
   }
 
   /** A chain of one kind of UNION is one operation, so that all of its inputs decide the types. */
@@ -87,5 +90,15 @@ final class SetOperations {
                 ? rows.get(i).rel()
                 : algebra.project(rows.get(i), values.get(i), inputs.get(i).names()))
         .toList();
+  }
+
+  private static BoundQuery.Output output(List<BoundQuery> inputs, int column) {
+    BoundQuery first = inputs.getFirst();
+    boolean computed =
+        inputs.stream()
+            .anyMatch(input ->
+                input.columns().get(column).computed()
+                    || input.type(column).getScale() != first.type(column).getScale());
+    return new BoundQuery.Output(first.columns().get(column).name(), null, null, computed);
   }
 }

@@ -278,7 +278,8 @@ final class TableFunctions {
     Source source = row.names().sources().getFirst();
     return new FromBinder.Bound(
         row.rows(),
-        Namespace.of(source.with(List.of(new Column(name, row.rows().column(0), null, value)))));
+        Namespace.of(
+            source.with(List.of(new Column(name, row.rows().column(0), null, value, false)))));
   }
 
   /** The elements of arrays side by side; those that are rows give a column for each field. */

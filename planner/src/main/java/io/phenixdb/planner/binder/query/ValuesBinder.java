@@ -66,7 +66,8 @@ final class ValuesBinder {
           new BoundQuery.Output(
               "column" + (i + 1),
               null,
-              untyped ? first.set(i, binder.make().nullOf(DataType.VARCHAR)) : null));
+              untyped ? first.set(i, binder.make().nullOf(DataType.VARCHAR)) : null,
+              !areCasts(values, i)));
     }
     new CommonTypes(binder.coercion()).unifyColumns(rows, "VALUES", values);
     return new BoundQuery(
@@ -102,5 +103,13 @@ final class ValuesBinder {
     List<RelNode> each =
         rows.stream().map(row -> algebra.project(algebra.oneRow(), row, names)).toList();
     return each.size() == 1 ? each.getFirst() : LogicalUnion.create(each, true);
+  }
+
+  private static boolean areCasts(SqlCall values, int column) {
+    return values.getOperandList().stream()
+        .allMatch(node ->
+            node instanceof SqlCall row
+                && column < row.operandCount()
+                && row.operand(column).getKind() == SqlKind.CAST);
   }
 }

@@ -20,9 +20,16 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
    *
    * @param untyped a string literal or parameter whose type the query's user has yet to decide; the
    *     field holds a placeholder then. Null for every other column.
+   * @param computed whether its type follows from an expression, and not from a declaration or cast
    */
-  public record Output(String name, @Nullable Origin origin, @Nullable RexNode untyped) {
-    /** A computed column. */
+  public record Output(
+      String name, @Nullable Origin origin, @Nullable RexNode untyped, boolean computed) {
+    /** A column with a declared type. */
+    public Output(String name, @Nullable Origin origin, @Nullable RexNode untyped) {
+      this(name, origin, untyped, false);
+    }
+
+    /** The same without an origin. */
     public Output(String name) {
       this(name, null, null);
     }
@@ -34,7 +41,7 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
     public Output combined() {
       return origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG)
           ? new Output(name, origin, null)
-          : new Output(name);
+          : new Output(name, null, null, computed);
     }
   }
 
@@ -59,7 +66,8 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
   public BoundQuery renamed(List<String> names) {
     List<Output> renamed = new ArrayList<>(columns);
     for (int i = 0; i < Math.min(names.size(), columns.size()); i++) {
-      renamed.set(i, new Output(names.get(i), columns.get(i).origin(), columns.get(i).untyped()));
+      Output old = columns.get(i);
+      renamed.set(i, new Output(names.get(i), old.origin(), old.untyped(), old.computed()));
     }
     return new BoundQuery(rel, renamed);
   }

@@ -12,12 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value a reference by id, or the expression of a column that a join merges
  * @param constant what the column holds in every row, if that is known; else null
+ * @param computed as in {@link BoundQuery.Output}
  */
 public record Column(
-    String name, RexNode value, @Nullable Origin origin, @Nullable RexNode constant) {
+    String name,
+    RexNode value,
+    @Nullable Origin origin,
+    @Nullable RexNode constant,
+    boolean computed) {
   /** A column that no table has. */
   public Column(String name, RexNode value) {
-    this(name, value, null, null);
+    this(name, value, null, null, false);
   }
 
   /** Whether {@code *} leaves it out. */
@@ -27,7 +32,7 @@ public record Column(
 
   /** The same column under another name. */
   public Column named(String other) {
-    return new Column(other, value, origin, constant);
+    return new Column(other, value, origin, constant, computed);
   }
 
   /** The same column on the side of an outer join that may be missing. */
@@ -40,6 +45,6 @@ public record Column(
                 reference.getIndex(), types.createTypeWithNullability(reference.getType(), true));
           }
         };
-    return new Column(name, value.accept(nullable), origin, null);
+    return new Column(name, value.accept(nullable), origin, null, computed);
   }
 }

@@ -27,6 +27,12 @@ public interface QueryPlanning {
   List<PlannedStatement.ResultColumn> columns(SqlNode query);
 
   /**
+   * The same for a new table. In PostgreSQL's dialect a computed DECIMAL becomes NUMERIC, so that
+   * its scale does not round later values.
+   */
+  List<PlannedStatement.ResultColumn> tableColumns(SqlNode query);
+
+  /**
    * Plans a scalar expression over the columns of a table.
    *
    * @param alias the name by which the expression may qualify the columns

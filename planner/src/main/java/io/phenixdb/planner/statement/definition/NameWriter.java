@@ -54,8 +54,15 @@ class NameWriter extends CopyingShuttle {
 
   /** The new text; the old one as it was spelled if nothing has changed. */
   final String write() {
-    String written = CanonicalText.of(tree());
-    return written.equals(CanonicalText.of(source.tree())) ? source.text().sql() : written;
+    String written = text(tree());
+    return written.equals(text(source.tree())) ? source.text().sql() : written;
+  }
+
+  private String text(SqlNode tree) {
+    Kind kind = source.text().kind();
+    return kind.isView() || kind == Kind.BODY
+        ? CanonicalText.of(tree)
+        : CanonicalText.ofExpression(tree);
   }
 
   SqlNode tree() {

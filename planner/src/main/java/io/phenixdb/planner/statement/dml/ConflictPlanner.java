@@ -114,7 +114,9 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
   private @Nullable Expression reachable() {
     List<Expression> all = new ArrayList<>();
     if (target.policies(scope) instanceof RowConditions policies) {
-      all.add(target.condition(policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), scope));
+      all.add(
+          scope.policyCondition(
+              policies.reachable(Set.of(Command.SELECT, Command.UPDATE)), target.definition()));
     }
     if (target.partition() instanceof ViewDefinition partition) {
       all.add(new PartitionChecks(target.definition(), scope).within(partition).condition());

@@ -393,8 +393,8 @@ record TargetTable(
     return view == null && definition.query() == null ? scope.policies(definition) : null;
   }
 
-  /** A policy or a constraint over the table's columns. */
-  Expression condition(SqlNode stored, StatementScope scope) {
+  /** A constraint over the table's columns. */
+  private Expression condition(SqlNode stored, StatementScope scope) {
     return scope.storedExpression(stored, definition);
   }
 
@@ -420,7 +420,7 @@ record TargetTable(
 
   private ModifyPlan.Check check(
       SqlNode condition, ModifyPlan.Check.Rule rule, StatementScope scope) {
-    return new ModifyPlan.Check("row policies", condition(condition, scope), rule);
+    return new ModifyPlan.Check("row policies", scope.policyCondition(condition, definition), rule);
   }
 
   /** Raises an error unless an INSERT may give a column a value. */

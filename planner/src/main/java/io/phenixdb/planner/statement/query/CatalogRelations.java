@@ -225,15 +225,23 @@ final class CatalogRelations implements Relations {
   }
 
   static BoundQuery from(QualifiedName name, RelNode rows) {
-    return from(name, rows, rows.getRowType().getFieldNames());
+    return from(
+        name,
+        rows,
+        rows.getRowType().getFieldNames().stream().map(BoundQuery.Output::new).toList());
   }
 
-  private static BoundQuery from(QualifiedName name, RelNode rows, List<String> columns) {
+  private static BoundQuery from(
+      QualifiedName name, RelNode rows, List<BoundQuery.Output> columns) {
     return new BoundQuery(
         rows,
         columns.stream()
             .map(column ->
-                new BoundQuery.Output(column, new Origin(name.schema(), name.name(), column), null))
+                new BoundQuery.Output(
+                    column.name(),
+                    new Origin(name.schema(), name.name(), column.name()),
+                    null,
+                    column.computed()))
             .toList());
   }
 
@@ -250,7 +258,7 @@ final class CatalogRelations implements Relations {
     return from(
         view.name(),
         view.barrier() ? OptimizerBarrier.security(rows.rel()) : rows.rel(),
-        rows.names());
+        rows.columns());
   }
 
   /** A sequence read as a table shows its position, as in PostgreSQL. */

@@ -21,6 +21,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
@@ -160,5 +161,23 @@ final class ResultColumns {
     return column.identity() != IdentityKind.NONE
         || (column.defaultSql() instanceof String sql
             && sql.regionMatches(true, 0, NEXTVAL, 0, NEXTVAL.length()));
+  }
+
+  /** The columns with NUMERIC for each DECIMAL that the query computes. */
+  static List<PlannedStatement.ResultColumn> unconstrained(
+      List<PlannedStatement.ResultColumn> columns, BoundQuery query) {
+    return IntStream.range(0, columns.size())
+        .mapToObj(i ->
+            query.columns().get(i).computed()
+                ? columns.get(i).withType(unconstrained(columns.get(i).type()))
+                : columns.get(i))
+        .toList();
+  }
+
+  private static DataType unconstrained(DataType type) {
+    if (type.component() instanceof DataType element) {
+      return unconstrained(element).equals(element) ? type : DataType.array(unconstrained(element));
+    }
+    return type.kind() == TypeKind.DECIMAL ? DataType.NUMERIC : type;
   }
 }

@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
@@ -286,6 +287,13 @@ public final class StatementScope implements QueryPlanning {
     return columns(user.describing(() -> bind(withNames(query))), null);
   }
 
+  @Override
+  public List<PlannedStatement.ResultColumn> tableColumns(SqlNode query) {
+    BoundQuery bound = user.describing(() -> bind(withNames(query)));
+    List<PlannedStatement.ResultColumn> columns = columns(bound, null);
+    return context.dialect().isPostgres() ? ResultColumns.unconstrained(columns, bound) : columns;
+  }
+
   private List<PlannedStatement.ResultColumn> columns(
       BoundQuery query, @Nullable PhysicalPlan plan) {
     List<PlannedStatement.ResultColumn> columns = ResultColumns.of(query, plan, context.catalog());
@@ -432,6 +440,15 @@ public final class StatementScope implements QueryPlanning {
     return user.in(
         Dialect.STANDARD,
         () -> user.inside(table, () -> expression(expression, table, table.name().name())));
+  }
+
+  /** Plans a row policy over a row that is being written. Its subqueries may read that row. */
+  public Expression policyCondition(SqlNode condition, TableDefinition table) {
+    Supplier<Scalars> planning =
+        () ->
+            user.with(
+                table, 1, () -> scalars(List.of(condition), source(table, table.name().name())));
+    return user.in(Dialect.STANDARD, () -> user.inside(table, planning)).expressions().getFirst();
   }
 
   /** Plans the default of a column, whose names mean what they mean for its table. */

@@ -161,7 +161,7 @@ public final class PolicyPlanner {
     }
     DdlScope.requireNoParameters(node, "a policy");
 
-    String text = CanonicalText.of(node); // before binding, which may rewrite the tree
+    String text = CanonicalText.ofExpression(node); // before binding, which may rewrite the tree
     SqlSelect values =
         Selects.of(List.of(node), StatementScope.source(table, table.name().name()), null);
     var type = scope.queries().columns(values).getFirst().type();

@@ -133,7 +133,7 @@ public record TierPolicyPlanner(DdlScope scope) {
     }
     String name = table.name().name();
     SqlNode bare = DdlScope.overOneRow(node, name, "a tier policy");
-    String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
+    String text = CanonicalText.ofExpression(bare); // before binding, which may rewrite the tree
     DataType type = scope.queries().expression(bare, table, name).type();
     if (type.kind() != TypeKind.BOOLEAN && type.kind() != TypeKind.NULL) {
       throw StatementErrors.at(

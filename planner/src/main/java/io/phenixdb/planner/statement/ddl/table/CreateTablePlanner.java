@@ -149,7 +149,7 @@ public final class CreateTablePlanner {
                 .find(List.of(name.name()), each -> SchemaMember.relation(scope.catalog(), each))
             != null;
     SqlNode rows = hides ? scope.definitions().qualified(query) : CopyingShuttle.copy(query);
-    List<ResultColumn> results = scope.queries().columns(query);
+    List<ResultColumn> results = scope.queries().tableColumns(query);
     List<SqlIdentifier> names = statement.queryColumns();
     if (names.size() > results.size()) {
       throw StatementErrors.at(
