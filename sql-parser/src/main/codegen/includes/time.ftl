@@ -221,10 +221,10 @@ void AddPartitionKeyPart(List<SqlNode> parts) :
 {
     AddExpression(parts, ExprContext.ACCEPT_NON_QUERY)
     [
-        operatorClass = SimpleIdentifier() {
-            final String name = operatorClass.getSimple();
+        operatorClass = CompoundIdentifier() {
+            final String name = Util.last(operatorClass.names);
             if (!IndexSpellings.isDefaultOrder(name) || name.contains("_pattern_")) {
-                throw ParseError.unsupported(getPos(), "a partition key takes only the default operator class of its type", null);
+                parts.add(HashClasses.key(parts.remove(parts.size() - 1), operatorClass));
             }
         }
     ]

@@ -157,7 +157,9 @@ final class PostgresObjects {
       return null;
     }
     boolean comment = verb.equals("COMMENT ON");
-    if (ROUTINES.contains(kind) || (kind.equals("TRIGGER") && !comment)) {
+    if (ROUTINES.contains(kind)
+        || (kind.equals("OPERATOR CLASS") && !comment && !verb.equals("ALTER"))
+        || (kind.equals("TRIGGER") && !comment)) {
       return RoutineParser.parse(sql);
     }
     String title = verb + " " + kind;

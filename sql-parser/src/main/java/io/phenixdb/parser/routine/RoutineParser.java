@@ -38,6 +38,12 @@ public final class RoutineParser {
   }
 
   private Statement statement(SqlParserPos start) {
+    if (reader.take("CREATE", "OPERATOR", "CLASS")) {
+      return new RoutineStatement(start, "CREATE OPERATOR CLASS", HashClasses.create(reader), text);
+    }
+    if (reader.take("DROP", "OPERATOR", "CLASS")) {
+      return new RoutineStatement(start, "DROP OPERATOR CLASS", HashClasses.drop(reader), text);
+    }
     if (reader.take("CREATE")) {
       return create(start);
     }

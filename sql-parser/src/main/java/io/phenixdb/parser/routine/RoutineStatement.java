@@ -35,6 +35,9 @@ public final class RoutineStatement extends Statement {
   /** ALTER TRIGGER with RENAME TO. */
   public record RenameTrigger(String name, List<String> table, String newName) implements Action {}
 
+  /** CREATE OPERATOR CLASS, with the function that stands for the class. */
+  public record CreateHashClass(RoutineName name, CreateFunction function) implements Action {}
+
   /** DO. */
   public record Do(String body) implements Action {}
 

@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.comparison;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.parser.routine.HashClasses;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.ExtendedValues;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.UUID;
 
 /**
  * The hash by which PostgreSQL assigns rows to hash partitions, so that a dump of one partition
@@ -22,7 +24,7 @@ import java.util.Objects;
  * decide what stored partitions show and must never change. One instance computes one hash.
  */
 public final class PartitionHash {
-  private static final long SEED = 0x7A5B22367996DCFDL;
+  private static final long SEED = HashClasses.SEED;
   private static final long COMBINER = 0x49a0f4dd15e5a8e3L;
   private static final int INITIAL = 0x9e3779b9 + 3_923_095;
   private static final int BLOCK_BYTES = 12;
@@ -36,20 +38,22 @@ public final class PartitionHash {
 
   private PartitionHash() {}
 
-  /** The function over a modulus and the values of a key. */
-  public static RowFunction remainder(Arguments args) {
+  /** The function over a modulus and the values of a key, or their hashes. */
+  public static RowFunction remainder(Arguments args, boolean ofHashes) {
     return (row, out) -> {
       long hash = 0;
       for (int i = 1; i < args.count(); i++) {
         if (!args.isNull(i, row)) {
-          hash ^= ofValue(args, i, row) + COMBINER + (hash << 54) + (hash >>> 7);
+          long part = ofHashes ? args.longAt(i, row) : ofValue(args, i, row);
+          hash ^= part + COMBINER + (hash << 54) + (hash >>> 7);
         }
       }
       out.appendLong(Long.remainderUnsigned(hash, args.longAt(0, row)));
     };
   }
 
-  private static long ofValue(Arguments args, int argument, int row) {
+  /** The hash of an argument that is not NULL. */
+  public static long ofValue(Arguments args, int argument, int row) {
     DataType type = args.type(argument);
     if (type.kind() == TypeKind.DECIMAL || type.is(ExtendedKind.NUMERIC)) {
       return args.number(argument, row) instanceof BigDecimal finite ? ofNumber(finite) : SEED;

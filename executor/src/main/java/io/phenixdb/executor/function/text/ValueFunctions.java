@@ -35,7 +35,10 @@ public final class ValueFunctions {
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case DOMAIN_VALUE -> DomainValues::of;
-      case PARTITION_REMAINDER -> PartitionHash::remainder;
+      case PARTITION_REMAINDER -> args -> PartitionHash.remainder(args, false);
+      case PARTITION_HASH_REMAINDER -> args -> PartitionHash.remainder(args, true);
+      case PARTITION_HASH ->
+          args -> (row, out) -> out.appendLong(PartitionHash.ofValue(args, 0, row));
       case CHECKED_PARTS, PART, PER_ROW, LET, LET_VALUE ->
           throw new IllegalArgumentException(function + " has an evaluator of its own");
     };

@@ -8,6 +8,8 @@ import static io.phenixdb.storage.column.type.DataType.BIGINT;
 import static io.phenixdb.storage.column.type.DataType.INTEGER;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
+import io.phenixdb.storage.column.type.DataType;
+
 /** Functions of values of any type. */
 public enum ValueFunction implements ScalarFunction {
   GREATEST(bound().seesNulls()),
@@ -23,6 +25,10 @@ public enum ValueFunction implements ScalarFunction {
   POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
   /** Arguments: a modulus, then the key of a row; the remainder that chooses its hash partition. */
   PARTITION_REMAINDER(takes(ANY, ANY).repeating().gives(INTEGER).seesNulls().hidden()),
+  /** The same in two steps: the hash of one value, and the remainder for a modulus and hashes. */
+  PARTITION_HASH(takes(ANY).gives(DataType.BIGINT).hidden()),
+  PARTITION_HASH_REMAINDER(
+      takes(INTEGER, DataType.BIGINT).repeating().gives(INTEGER).seesNulls().hidden()),
   /** Argument: a number of bytes. */
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
   /**

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.rewrite.time;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.routine.HashClasses;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
@@ -185,9 +187,7 @@ public final class PartitionConditions {
       return among(key.getFirst(), partition.values());
     }
     if (partitioning.byHash()) {
-      return "partition_remainder(%s, %s) = %s"
-          .formatted(
-              partition.values().getFirst(), String.join(", ", key), partition.values().getLast());
+      return remainder(partition.values().getFirst()) + " = " + partition.values().getLast();
     }
     String first = key.getFirst();
     List<String> all = new ArrayList<>();
@@ -203,6 +203,20 @@ public final class PartitionConditions {
       all.add("NOT " + less(key, partition.values()) + " AND " + less(key, partition.to()));
     }
     return String.join(" AND ", all);
+  }
+
+  /** The remainder of the key's hash. A part with an operator class brings its own hash. */
+  private String remainder(String modulus) {
+    Set<String> hashes =
+        partitioning.expressions().stream()
+            .filter(HashClasses::isKey)
+            .map(sql -> "(" + sql + ")")
+            .collect(Collectors.toSet());
+    return hashes.isEmpty()
+        ? "partition_remainder(" + modulus + ", " + String.join(", ", key) + ")"
+        : key.stream()
+            .map(part -> hashes.contains(part) ? part : "partition_hash(" + part + ")")
+            .collect(Collectors.joining(", ", "partition_hash_remainder(" + modulus + ", ", ")"));
   }
 
   /** Whether a new range has no key in it. */

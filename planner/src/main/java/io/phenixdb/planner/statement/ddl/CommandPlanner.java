@@ -326,6 +326,7 @@ public final class CommandPlanner {
     Map<Long, TableDefinition> tables = new LinkedHashMap<>();
     List<Command.SomeRows> partitions = new ArrayList<>();
     for (SqlNode node : statement.tables()) {
+      Partitions.refuseOnly((SqlIdentifier) node, scope);
       Command.SomeRows partition =
           Partitions.rows((SqlIdentifier) node, statement.cascade(), scope);
       if (partition != null) {

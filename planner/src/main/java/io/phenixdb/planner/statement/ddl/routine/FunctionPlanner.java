@@ -235,6 +235,7 @@ public final class FunctionPlanner {
       case RoutineStatement.DropTrigger drop -> new TriggerPlanner(scope).drop(statement, drop);
       case RoutineStatement.RenameTrigger rename ->
           new TriggerPlanner(scope).rename(statement, rename);
+      case RoutineStatement.CreateHashClass create -> hashClass(statement, create);
       case RoutineStatement.Do block -> CallPlanner.anonymous(block.body(), scope);
     };
   }
@@ -254,6 +255,15 @@ public final class FunctionPlanner {
           place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists");
     }
     return renamed;
+  }
+
+  private Command hashClass(RoutineStatement statement, RoutineStatement.CreateHashClass create) {
+    if (scope.catalog().hasFunction(scope.names().created(create.name()))) {
+      throw StatementErrors.at(
+          statement, SqlState.DUPLICATE_OBJECT, "an operator class of this name already exists");
+    }
+    return scope.inStages(
+        statement.title(), List.of(now -> new FunctionPlanner(now).create(create.function())));
   }
 
   private Command drop(RoutineStatement statement, RoutineStatement.Drop drop) {

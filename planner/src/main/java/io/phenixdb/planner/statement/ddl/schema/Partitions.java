@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.schema;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
@@ -151,5 +152,27 @@ public final class Partitions {
             // Afterwards: the foreign keys of the tables that are dropped too do not count.
             new Command.Truncate(List.of(), List.of(), rows));
     return new Command.InSteps(drop.tag(), null, values -> steps);
+  }
+
+  /**
+   * In PostgreSQL's dialect, refuses TRUNCATE ONLY where it would empty a relation's partitions.
+   */
+  public static void refuseOnly(SqlIdentifier name, DdlScope scope) {
+    if (!(name instanceof OnlyName) || !scope.context().dialect().isPostgres()) {
+      return;
+    }
+    Partitioning level =
+        scope.names().findTable(name) instanceof TableDefinition table
+            ? table.partitioning()
+            : PartitionedRelation.partition(name, scope) instanceof PartitionedRelation relation
+                ? relation.partitioning()
+                : null;
+    if (level != null && level.widthSql() == null) {
+      throw StatementErrors.at(
+          name,
+          SqlState.WRONG_OBJECT_TYPE,
+          "a partitioned table has no rows of its own to truncate",
+          "leave out ONLY to include its partitions");
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.routine.HashClasses;
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
@@ -62,6 +63,12 @@ public final class PartitionKeys {
       if (part instanceof SqlIdentifier name) {
         ids.add(table.columns().get(CatalogNames.column(table, name)).id());
       } else {
+        if (!byHash && HashClasses.isKey(CanonicalText.of(part))) {
+          throw StatementErrors.unsupported(
+              part,
+              "only a key of PARTITION BY HASH takes another operator class than the default",
+              null);
+        }
         ids.add(Partitioning.EXPRESSION);
         expressions.add(text(part, table, scope));
       }
