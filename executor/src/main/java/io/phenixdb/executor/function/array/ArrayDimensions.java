@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.storage.column.batch.ArrayColumn;
@@ -10,7 +11,9 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** The dimensions of arrays; an empty array has none. The first element tells those within. */
 final class ArrayDimensions {
@@ -178,6 +181,17 @@ final class ArrayDimensions {
       }
       out.endArray();
     }
+  }
+
+  static RowFunction merged(Arguments args) {
+    return (row, out) -> {
+      Object[] elements =
+          Arrays.stream((Object[]) Objects.requireNonNull(args.boxed(0, row)))
+              .filter(Objects::nonNull)
+              .flatMap(inner -> Arrays.stream((Object[]) inner))
+              .toArray();
+      BoxedValues.append(out, elements.length == 0 ? null : elements);
+    };
   }
 
   static RowFunction flattened(Arguments args) {

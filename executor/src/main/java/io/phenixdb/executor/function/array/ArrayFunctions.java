@@ -20,6 +20,7 @@ public final class ArrayFunctions {
       case ARRAY_ELEMENT -> ArrayFunctions::element;
       case ARRAY_SLICE -> ArrayDimensions::slice;
       case ARRAY_FLATTENED -> ArrayDimensions::flattened;
+      case ARRAY_MERGED -> ArrayDimensions::merged;
       case CARDINALITY ->
           args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
       case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;

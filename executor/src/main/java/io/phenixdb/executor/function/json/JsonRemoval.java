@@ -84,7 +84,8 @@ final class JsonRemoval {
       return value.text();
     }
     List<String> elements = JsonEditing.elements(value);
-    int at = JsonEditing.position(name, step, elements.size());
+    int at =
+        step == 0 && elements.isEmpty() ? -1 : JsonEditing.position(name, step, elements.size());
     if (at >= 0 && at < elements.size()) {
       if (last) {
         elements.remove(at);

@@ -25,6 +25,8 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.TextLanguage;
+import io.phenixdb.storage.index.text.TsQueries;
+import io.phenixdb.storage.index.text.TsRewrite;
 import io.phenixdb.storage.index.text.WordList;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -56,6 +58,8 @@ public enum PostgresFunction implements ComputedFunction {
   ROW_VERSION(takes(BIGINT).gives(BIGINT).named("$ROW_VERSION").hidden()),
   /** Arguments: a dictionary such as english_stem, a word. Empty for a stop word. */
   TS_LEXIZE(takes(VARCHAR, VARCHAR).gives(TEXTS)),
+  /** Arguments: a text query, a part of it, what replaces that. */
+  TS_REWRITE(takes(DataType.TSQUERY, DataType.TSQUERY, DataType.TSQUERY).gives(DataType.TSQUERY)),
   /** Arguments: the number of a row from 1, OFFSET, LIMIT. */
   WITHIN_LIMIT(
       takes(BIGINT, BIGINT, BIGINT)
@@ -114,6 +118,12 @@ public enum PostgresFunction implements ComputedFunction {
           case VECTOR_TEXTS -> PostgresFunction::vectorTexts;
           case FIRST_BYTE -> (args, row) -> firstByte(args.string(0, row));
           case NAME_OF_OBJECT -> (args, row) -> args.string(1, row);
+          case TS_REWRITE ->
+              (args, row) ->
+                  new TsRewrite(
+                          TsQueries.read(args.string(1, row)), TsQueries.read(args.string(2, row)))
+                      .apply(TsQueries.read(args.string(0, row)))
+                      .text();
           case TS_LEXIZE -> (args, row) -> lexemes(args.string(0, row), args.string(1, row));
         };
     return function.appending();

@@ -1,12 +1,18 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.RowPolicy;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.SequencePlace;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Rows of the views that list objects by their names: pg_tables, pg_indexes and their kin. */
 final class ListedRows {
@@ -82,21 +88,53 @@ final class ListedRows {
     }
   }
 
-  void sequences(CatalogRows rows) {
+  void sequences(CatalogRows rows, ExecutionContext context) {
     for (SequenceDefinition sequence : rows.wanted().sequences()) {
       SecuredObject object = SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id());
       rows.add(
-          "schemaname", schemas.shown(sequence.name().schema()),
-          "sequencename", sequence.name().name(),
-          "sequenceowner", objects.principals().owner(object),
-          "data_type", PostgresType.oid(DataType.of(sequence.kind())),
-          "start_value", sequence.start(),
-          "min_value", sequence.minValue(),
-          "max_value", sequence.maxValue(),
-          "increment_by", sequence.increment(),
-          "cycle", sequence.cycle(),
-          "cache_size", 1L);
+          "schemaname",
+          schemas.shown(sequence.name().schema()),
+          "sequencename",
+          sequence.name().name(),
+          "sequenceowner",
+          objects.principals().owner(object),
+          "data_type",
+          PostgresType.oid(DataType.of(sequence.kind())),
+          "start_value",
+          sequence.start(),
+          "min_value",
+          sequence.minValue(),
+          "max_value",
+          sequence.maxValue(),
+          "increment_by",
+          sequence.increment(),
+          "cycle",
+          sequence.cycle(),
+          "cache_size",
+          1L,
+          "last_value",
+          lastValue(sequence, context));
     }
+  }
+
+  /** Null before the first value, and for a user who may not read the sequence. */
+  private @Nullable Long lastValue(SequenceDefinition sequence, ExecutionContext context) {
+    String schema = sequence.name().schema();
+    AccessControl access = objects.catalog().access();
+    boolean isReadable =
+        !context.sessions().isNarrowed()
+            && (!schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
+                || schemas.searchPath().contains(schema))
+            && access.has(context.user(), Privilege.USAGE, SecuredObject.schema(schema))
+            && access.has(
+                context.user(),
+                Privilege.USAGE,
+                SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id()));
+    return isReadable
+            && context.sequencePlace(sequence.id()) instanceof SequencePlace place
+            && place.taken()
+        ? place.value()
+        : null;
   }
 
   void policies(CatalogRows rows) {

@@ -208,6 +208,7 @@ public final class PostgresCatalog {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
       case "pg_cursors" -> rows::cursors;
+      case "pg_sequences" -> listed -> new ListedRows(objects, schemas).sequences(listed, context);
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;
       case "pg_stat_statements" -> new StatementRows(objects, statements, context)::statements;
       case "pg_stat_progress_create_index" ->
@@ -276,7 +277,7 @@ public final class PostgresCatalog {
       case "pg_views" -> listed::views;
       case "pg_matviews" -> listed::materializedViews;
       case "pg_indexes" -> listed::indexes;
-      case "pg_sequences" -> listed::sequences;
+
       case "pg_policies" -> listed::policies;
       case "pg_foreign_data_wrapper" -> new ForeignRows(objects)::wrappers;
       case "pg_foreign_server" -> new ForeignRows(objects)::servers;

@@ -165,7 +165,7 @@ public final class TypeResolver {
   static @Nullable String replacement(String type) {
     return switch (type) {
       case "macaddr8" -> "use VARCHAR";
-      case "ts_rewrite" -> "combine queries with ||, && and !!";
+
       default -> null;
     };
   }

@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.operator.WindowOperator;
@@ -132,14 +133,15 @@ public final class WindowBinder {
   /** Aggregates skip NULL, so FILTER turns the first argument of other rows into NULL. */
   private RexNode aggregate(AggregateUse use) {
     RexNode filter = use.filter();
-    if (!use.order().isEmpty()
-        || use.function() == AggregateFunction.GROUPING
-        || (filter != null && use.function() == AggregateFunction.ARRAY_AGG)) {
+    if (!use.order().isEmpty() || use.function() == AggregateFunction.GROUPING) {
       throw StatementErrors.unsupported(
           syntax.call(),
           syntax.lowerCaseName()
-              + " with ORDER BY, WITHIN GROUP or FILTER is not supported as a window function",
+              + " with ORDER BY or WITHIN GROUP is not supported as a window function",
           null);
+    }
+    if (filter != null && use.function() == AggregateFunction.ARRAY_AGG) {
+      return filteredArray(use, filter);
     }
     List<RexNode> arguments = new ArrayList<>(use.arguments());
     if (filter != null && arguments.isEmpty()) {
@@ -197,6 +199,21 @@ public final class WindowBinder {
         binder.coercion().convert(delta, DataType.DOUBLE),
         binder.call(
             "NULLIF", place, binder.coercion().convert(seconds, DataType.DOUBLE), make.integer(0)));
+  }
+
+  /** ARRAY_AGG keeps NULLs, so it collects arrays of one value, which are NULL for other rows. */
+  private RexNode filteredArray(AggregateUse use, RexNode filter) {
+    RexNode single =
+        make.when(filter, make.array(use.arguments().getFirst().getType(), use.arguments()));
+    RelDataType type = make.type(make.arrayOf(single.getType()), true);
+    RexNode singles =
+        over(
+            AggregateOperator.of(use.function(), type),
+            type,
+            List.of(single),
+            use.distinct(),
+            true);
+    return make.call(ArrayFunction.ARRAY_MERGED, make.type(use.type(), true), List.of(singles));
   }
 
   private RexNode over(

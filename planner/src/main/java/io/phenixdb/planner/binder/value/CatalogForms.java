@@ -45,6 +45,16 @@ public final class CatalogForms {
                     functions.make().types().of(PostgresType.REGCLASS, true)));
     forms.put("_PG_TRUETYPID", belowDomain("atttypid", "typbasetype"));
     forms.put("_PG_TRUETYPMOD", belowDomain("atttypmod", "typtypmod"));
+    forms.put(
+        "TS_REWRITE",
+        Form.of(
+            2,
+            (_, call) -> {
+              throw StatementErrors.unsupported(
+                  call.place(),
+                  "ts_rewrite cannot run a query for its rules",
+                  "pass the target and the substitute");
+            }));
     forms.put("CURRVAL", CatalogForms::ofSequence);
     forms.put("SETVAL", CatalogForms::ofSequence);
     forms.put("PG_GET_SERIAL_SEQUENCE", Form.of(2, CatalogForms::serialSequence));

@@ -30,6 +30,8 @@ public enum ArrayFunction implements ScalarFunction {
           .hidden()),
   /** The elements of the last dimension, as one array. */
   ARRAY_FLATTENED(Declaration.operator()),
+  /** The elements of the arrays in an array; NULL if there are none. */
+  ARRAY_MERGED(Declaration.operator().nullable()),
   CARDINALITY(takes(ANY_ARRAY).gives(INTEGER).or(takes(ANY_VECTOR).gives(INTEGER))),
   ARRAY_CONTAINS(takes(ELEMENTS, ELEMENT).gives(BOOLEAN).nullable().seesNulls()),
   /**
