@@ -36,7 +36,7 @@ final class ShardParticipant {
   /** How far ahead ceilings are logged, and so how long a new leader waits at most. */
   private static final long CEILING_MILLIS = 300;
 
-  /** For so long after a renewal has begun, short requests wait for it. */
+  /** For so long after a renewal has begun, key probes wait for it. */
   private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   static final long POLL_MILLIS = 100;
@@ -280,7 +280,7 @@ final class ShardParticipant {
    */
   boolean servesNewest() {
     long term = commits().leadingTerm();
-    if (!awaitLease()) {
+    if (!holdsLease()) {
       return false;
     }
     for (Pending commit : pending.isEmpty() ? List.<Pending>of() : pendingIn(clock.now())) {
