@@ -109,6 +109,7 @@
     <phenix.test.jit>${phenix.test.jit.simple}</phenix.test.jit>
     <!-- For modules whose long tests compute much, or have to run the SIMD kernels. -->
     <phenix.test.jit.computing></phenix.test.jit.computing>
+    <phenix.test.pages></phenix.test.pages>
   </properties>
 
   <dependencyManagement>
@@ -291,7 +292,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${phenix.test.jvmflags} ${phenix.test.jit}</argLine>
+            <argLine>${phenix.test.jvmflags} ${phenix.test.jit} ${phenix.test.pages}</argLine>
             <groups>${phenix.test.included}</groups>
             <excludedGroups>${phenix.test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -338,6 +339,12 @@
   </build>
 
   <profiles>
+    <!-- Page faults are costly in virtual machines. Only Linux's JVM knows the flag. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
+      <properties><phenix.test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</phenix.test.pages></properties>
+    </profile>
     <!-- ./phenix test -->
     <profile>
       <id>quick-tests</id>

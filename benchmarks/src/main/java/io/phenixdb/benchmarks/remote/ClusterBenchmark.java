@@ -45,7 +45,8 @@ public final class ClusterBenchmark implements Benchmark {
     boolean quick = bench.scale().isQuick();
     List<Measurement> results = new ArrayList<>();
     try (LocalCluster cluster =
-        LocalCluster.start(bench.newDirectory("cluster"), List.of("-Xmx1g"), List.of())) {
+        LocalCluster.start(
+            bench.newDirectory("cluster"), bench.serverFlags(List.of("-Xmx1g")), List.of())) {
       try (Connection connection = DriverManager.getConnection(cluster.url());
           Statement statement = connection.createStatement()) {
         statement.execute("CREATE TABLE entry (id BIGINT PRIMARY KEY, content VARCHAR)");

@@ -33,7 +33,8 @@ record CounterCluster(LocalCluster servers, Statement admin, ShardClient client,
       throws Exception {
     int rows = bench.scale().isQuick() ? 2_000 : 100_000;
     List<Place> places =
-        new ArrayList<>(Place.inZones(List.of("a", "b", "c", "d"), List.of("-Xmx1g")));
+        new ArrayList<>(
+            Place.inZones(List.of("a", "b", "c", "d"), bench.serverFlags(List.of("-Xmx1g"))));
     Place spare = places.removeLast();
     // A quick run shares the machine with tests, where a stalled leader must not cause a failover.
     List<String> options =

@@ -28,6 +28,7 @@ record PgbenchCluster(LocalCluster nodes, DatabaseServer server) implements Auto
   static PgbenchCluster start(Workbench bench, int size, int shards, @Nullable Network network)
       throws Exception {
     List<Integer> ports = LocalCluster.freePorts(3 * size);
+    List<String> flags = bench.serverFlags(FLAGS);
     List<Place> places = new ArrayList<>();
     for (int node = 0; node < size; node++) {
       places.add(
@@ -35,8 +36,8 @@ record PgbenchCluster(LocalCluster nodes, DatabaseServer server) implements Auto
               ports.get(3 * node),
               network == null ? "127.0.0.1:" + ports.get(3 * node + 1) : network.address(node),
               network == null
-                  ? FLAGS
-                  : Stream.concat(FLAGS.stream(), Stream.of(network.flag(node))).toList(),
+                  ? flags
+                  : Stream.concat(flags.stream(), Stream.of(network.flag(node))).toList(),
               NodeProcess.ownClassPath(),
               List.of("--postgres-port", ports.get(3 * node + 2).toString())));
     }

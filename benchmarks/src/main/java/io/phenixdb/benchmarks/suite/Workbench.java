@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,5 +44,14 @@ public record Workbench(
   /** A new empty folder. */
   public Path newDirectory(String prefix) throws IOException {
     return Files.createTempDirectory(directory, prefix);
+  }
+
+  /**
+   * The flags of a server's JVM. That of a quick run ends before the optimizing compiler pays off.
+   */
+  public List<String> serverFlags(List<String> flags) {
+    return scale().isQuick()
+        ? Stream.concat(flags.stream(), Stream.of("-XX:TieredStopAtLevel=1")).toList()
+        : flags;
   }
 }
