@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.UUID;
 
 /**
  * The hash by which PostgreSQL assigns rows to hash partitions, so that a dump of one partition

@@ -277,7 +277,6 @@ public final class PostgresCatalog {
       case "pg_views" -> listed::views;
       case "pg_matviews" -> listed::materializedViews;
       case "pg_indexes" -> listed::indexes;
-
       case "pg_policies" -> listed::policies;
       case "pg_foreign_data_wrapper" -> new ForeignRows(objects)::wrappers;
       case "pg_foreign_server" -> new ForeignRows(objects)::servers;

@@ -165,7 +165,6 @@ public final class TypeResolver {
   static @Nullable String replacement(String type) {
     return switch (type) {
       case "macaddr8" -> "use VARCHAR";
-
       default -> null;
     };
   }

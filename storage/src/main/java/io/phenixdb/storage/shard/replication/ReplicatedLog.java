@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * lead meanwhile, it completes as soon as the shared log tells what became of them.
  */
 public final class ReplicatedLog implements CommitLog {
-
   private final CommitLog own;
   private final SharedLog shared;
   private final EntryCipher sealing;
