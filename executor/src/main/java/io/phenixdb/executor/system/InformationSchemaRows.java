@@ -173,10 +173,7 @@ final class InformationSchemaRows {
             identity ? "YES" : "NO",
             identity ? column.identity().words() : null,
             column.isGenerated() ? "ALWAYS" : "NEVER",
-            column.generationSql() instanceof String sql
-                    && reading.execution().dialect().isPostgres()
-                ? InformationSchemaTexts.expression(sql)
-                : column.generationSql(),
+            column.generationSql(),
             described.updatable() ? "YES" : "NO",
             column.comment(),
             domain == null ? null : reading.schema(domain.name().schema()),

@@ -51,12 +51,7 @@ public final class InformationSchemaTexts {
   /** The default of a column in PostgreSQL's words, or null. */
   public static @Nullable String text(ColumnDefinition column, Catalog catalog) {
     String sql = Attribute.defaultValue(column, catalog);
-    return sql == null ? null : expression(sql);
-  }
-
-  /** A stored expression in PostgreSQL's words. */
-  public static String expression(String sql) {
-    return PostgresText.expression(sql, new Written());
+    return sql == null ? null : PostgresText.expression(sql, new Written());
   }
 
   /** The query of a view in PostgreSQL's words. */
