@@ -87,6 +87,19 @@ public final class HashClasses {
     return new RoutineStatement.Drop(List.of(function), ifExists, reader.take("CASCADE"));
   }
 
+  /**
+   * Refuses a new name that turns a function into a class or back, which would move rows to other
+   * partitions.
+   */
+  static void requireSameKind(RoutineName function, String newName) {
+    if (function.names.getLast().endsWith(SUFFIX) != newName.endsWith(SUFFIX)) {
+      throw ParseError.unsupported(
+          function.getParserPosition(),
+          "the suffix " + SUFFIX + " marks an operator class, and cannot be added or removed",
+          null);
+    }
+  }
+
   private static List<String> functionName(List<String> operatorClass) {
     return suffixed(operatorClass, SUFFIX);
   }

@@ -124,7 +124,9 @@ public final class RoutineParser {
 
   private RoutineStatement.Action alter(RoutineName name) {
     if (reader.take("RENAME", "TO")) {
-      return new RoutineStatement.Rename(name, null, reader.name());
+      String newName = reader.name();
+      HashClasses.requireSameKind(name, newName);
+      return new RoutineStatement.Rename(name, null, newName);
     }
     return reader.take("SET", "SCHEMA")
         ? new RoutineStatement.Rename(name, reader.name(), null)
