@@ -844,7 +844,7 @@
             // not unique. TODO: Support this behavior; see
             // [CALCITE-5168] Allow AS after parenthesized JOIN
             checkNotJoin(tableRef);]]></replacetoken>
-      <replacevalue><![CDATA[            tableRef = joinAsQuery(tableRef);]]></replacevalue>
+      <replacevalue><![CDATA[]]></replacevalue>
     </change-template>
 
     <change-template why="JOIN ... USING (columns) AS alias may stand in parentheses.">
@@ -1126,6 +1126,16 @@
     ]
     {
         if (orderBy]]></replacevalue>
+    </change-template>
+
+    <change-template why="A row may have no fields.">
+      <replacetoken><![CDATA[    LOOKAHEAD(3)
+    <ROW> {]]></replacetoken>
+      <replacevalue><![CDATA[    LOOKAHEAD(3)
+    <ROW> { s = span(); } <LPAREN> <RPAREN> { return SqlStdOperatorTable.ROW.createCall(s.end(this)); }
+|
+    LOOKAHEAD(3)
+    <ROW> {]]></replacevalue>
     </change-template>
 
     <change-template why="VARIADIC before an argument.">

@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.expression.TiedFetch;
 import io.phenixdb.parser.graph.GraphTable;
@@ -7,11 +8,13 @@ import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Texts;
 import io.phenixdb.parser.vector.AccurateFetch;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDialect;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlHint;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -93,6 +96,11 @@ public final class PhenixDialect extends SqlDialect {
         && call.operandCount() > 1
         && call.getOperandList().getLast() instanceof SqlNodeList order) {
       writeOrderedCall(writer, function, call, order);
+    } else if (call.getOperator() == SqlStdOperatorTable.AS
+        && MergedAlias.join(call.operand(0)) instanceof SqlJoin) {
+      writeAliasedJoin(writer, call);
+    } else if (call.getKind() == SqlKind.DOT) {
+      writeField(writer, call);
     } else {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
@@ -135,5 +143,27 @@ public final class PhenixDialect extends SqlDialect {
     writer.keyword("ORDER BY");
     Texts.commaList(writer, order);
     writer.endList(frame);
+  }
+
+  private static void writeAliasedJoin(SqlWriter writer, SqlCall as) {
+    SqlWriter.Frame join = writer.startList("(", ")");
+    Texts.write(writer, as.operand(0));
+    writer.endList(join);
+    Texts.clause(writer, "AS", as.operand(1));
+    if (as.operandCount() > 2) {
+      SqlWriter.Frame columns = writer.startList("(", ")");
+      Texts.commaList(
+          writer,
+          SqlNodeList.of(
+              as.getParserPosition(), as.getOperandList().subList(2, as.operandCount())));
+      writer.endList(columns);
+    }
+  }
+
+  /** Without parentheses, the name of the row could be that of a table. */
+  private static void writeField(SqlWriter writer, SqlCall dot) {
+    String row = CanonicalText.of(dot.operand(0));
+    boolean continues = dot.operand(0).isA(Set.of(SqlKind.DOT, SqlKind.ITEM));
+    writer.literal((continues ? row : "(" + row + ")") + "." + CanonicalText.of(dot.operand(1)));
   }
 }

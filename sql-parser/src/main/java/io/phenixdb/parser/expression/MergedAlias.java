@@ -16,7 +16,7 @@ public final class MergedAlias extends SqlSpecialOperator {
   public static final MergedAlias INSTANCE = new MergedAlias();
 
   /** That of a join. */
-  private static final int PRECEDENCE = 16;
+  private static final int PRECEDENCE = 18;
 
   private MergedAlias() {
     super("AS", SqlKind.AS, PRECEDENCE);

@@ -4,7 +4,6 @@ import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
-import io.phenixdb.parser.expression.MergedAlias;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -132,13 +131,6 @@ abstract class GrammarSupport extends Lookahead {
     SqlParserPos position = joinType.getParserPosition();
     return new SqlJoin(
         position, left, natural, joinType, right, JoinConditionType.NONE.symbol(position), null);
-  }
-
-  /** Returns a join in parentheses as the query that an alias behind it names; others as is. */
-  static SqlNode joinAsQuery(SqlNode tableReference) {
-    return MergedAlias.join(tableReference) instanceof SqlJoin
-        ? everythingFrom(tableReference, tableReference.getParserPosition())
-        : tableReference;
   }
 
   /** Returns the operator of the brackets that follow the operand at the end of a list. */

@@ -1,11 +1,16 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Names of objects as a session has to write them: with a schema where it needs one. Immutable. */
@@ -23,6 +28,31 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
     return schemas.isVisible(name, this::exists)
         ? List.of(name.name())
         : List.of(schemas.shown(name.schema()), name.name());
+  }
+
+  @Override
+  public List<String> functionColumns(QualifiedName name) {
+    List<FunctionDefinition> overloads = objects.catalog().overloads(name);
+    if (overloads.size() != 1) {
+      return List.of();
+    }
+    FunctionDefinition function = overloads.getFirst();
+    List<String> outputs =
+        function.outputs().stream().map(FunctionDefinition.Parameter::name).toList();
+    if (!outputs.isEmpty()) {
+      return outputs.size() > 1 && !outputs.contains("") ? outputs : List.of();
+    }
+    List<String> type = TypeReference.of(Objects.requireNonNull(function.result())).names();
+    return !type.isEmpty()
+            && objects
+                    .catalog()
+                    .table(
+                        new QualifiedName(
+                            type.size() > 1 ? type.getFirst() : Catalog.DEFAULT_SCHEMA,
+                            type.getLast()))
+                instanceof TableDefinition table
+        ? table.visibleColumns().stream().map(ColumnDefinition::name).toList()
+        : List.of();
   }
 
   @Override

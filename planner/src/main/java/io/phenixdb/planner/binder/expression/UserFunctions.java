@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.parser.expression.BitwiseAnd;
+import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -19,6 +20,7 @@ import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -188,11 +190,25 @@ public final class UserFunctions {
         : typed;
   }
 
+  /** A definition that reads a function's columns depends on the table whose rows it returns. */
+  private void noteResultTable(FunctionDefinition function) {
+    PlanningContext context = binder.relations().context();
+    context.note(names -> {
+      List<String> type =
+          function.result() instanceof String result ? TypeReference.of(result).names() : List.of();
+      if (!type.isEmpty()
+          && context.find(type, context.catalog()::table) instanceof TableDefinition table) {
+        names.use(Reference.to(table.id()));
+      }
+    });
+  }
+
   /** The rows of a call in FROM. */
   public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
     if (!inlining || !InterpretedCalls.isInlined(function)) {
       return binder.query(binder.relations().interpreted().rows(function, call), scope);
     }
+    noteResultTable(function);
     BoundQuery rows = inlinedRows(function, call, scope);
     if (function.rows()) {
       return rows;

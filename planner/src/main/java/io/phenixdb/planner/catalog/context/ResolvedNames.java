@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -119,6 +120,16 @@ public final class ResolvedNames {
     private static Object key(SqlNode node) {
       return node instanceof SqlIdentifier name ? name.names : node.getKind();
     }
+  }
+
+  /** The names of the columns of an item of FROM; none if they are unknown. */
+  public List<String> columnsOf(SqlNode item) {
+    return items.get(item) instanceof Item found ? found.columns() : List.of();
+  }
+
+  /** The names that both sides of a join have. */
+  public List<String> commonColumns(SqlJoin join) {
+    return columnsOf(join.getLeft()).stream().filter(columnsOf(join.getRight())::contains).toList();
   }
 
   /** Records that the text uses an object, or a column and thereby its object. */

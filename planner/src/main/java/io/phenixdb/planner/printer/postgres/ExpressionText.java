@@ -137,6 +137,8 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       case NEXT_VALUE -> nextValue((SqlIdentifier) operands.get(0));
       case EXISTS -> "(EXISTS " + of(operands.get(0)) + ")";
       case ARRAY_VALUE_CONSTRUCTOR -> "ARRAY[" + list(operands) + "]";
+      case ROW -> "ROW(" + list(operands) + ")";
+      case DOT -> "(" + of(operands.get(0)) + ")." + of(operands.get(1));
       case ARRAY_QUERY_CONSTRUCTOR -> "ARRAY" + of(operands.get(0));
       case OVER -> of(operands.get(0)) + " OVER " + of(operands.get(1));
       case FILTER -> of(operands.get(0)) + " FILTER (WHERE " + of(operands.get(1)) + ")";
@@ -155,13 +157,16 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   private String operator(SqlCall call, List<SqlNode> operands) {
     String name = call.getOperator().getName();
     return switch (call.getOperator()) {
+      case SqlQuantifyOperator quantified when operands.get(1).isA(SqlKind.QUERY) ->
+          "("
+              + (operands.get(0) instanceof SqlCall row && row.getKind() == SqlKind.ROW
+                  ? "(" + list(row.getOperandList()) + ")"
+                  : operand(call, 0))
+              + quantifier(quantified)
+              + of(operands.get(1))
+              + ")";
       case SqlQuantifyOperator quantified ->
-          group(
-              operand(call, 0)
-                  + " "
-                  + quantified.comparisonKind.sql
-                  + (quantified.getKind() == SqlKind.ALL ? " ALL " : " ANY ")
-                  + enclosed(operands.get(1)));
+          group(operand(call, 0) + quantifier(quantified) + enclosed(operands.get(1)));
       case CollateOperator collate ->
           group(operand(call, 0) + " COLLATE " + CollateOperator.text(call));
       case SqlBinaryOperator binary when operands.size() == 2 -> binary(call, name);
@@ -173,6 +178,12 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> CanonicalText.of(call);
     };
+  }
+
+  private static String quantifier(SqlQuantifyOperator quantified) {
+    return " "
+        + quantified.comparisonKind.sql
+        + (quantified.getKind() == SqlKind.ALL ? " ALL " : " ANY ");
   }
 
   private String enclosed(SqlNode node) {
@@ -242,6 +253,9 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
     if (value instanceof SqlIntervalLiteral && name.startsWith("interval")) {
       return of(value);
     }
+    if (name.equals("text[]") && isArrayOfStrings(value)) {
+      return asTexts(value);
+    }
     if (value instanceof SqlLiteral literal) {
       String text = of(value);
       return name.equals("regclass") && literal instanceof SqlCharStringLiteral
@@ -249,6 +263,23 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           : (text.startsWith("-") ? "(" + text + ")" : text) + "::" + name;
     }
     return group(operand(cast, 0)) + "::" + name;
+  }
+
+  private static boolean isArrayOfStrings(SqlNode value) {
+    return value instanceof SqlCall array
+        && array.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR
+        && array.operandCount() > 0
+        && array.getOperandList().stream().allMatch(SqlCharStringLiteral.class::isInstance);
+  }
+
+  /** A value in a place where an array of string literals is of type text. */
+  String asTexts(SqlNode value) {
+    return isArrayOfStrings(value)
+        ? ((SqlCall) value)
+            .getOperandList().stream()
+                .map(text -> of(text) + "::text")
+                .collect(Collectors.joining(", ", "ARRAY[", "]"))
+        : of(value);
   }
 
   /** {@code a AND b AND c} in one pair of parentheses. */

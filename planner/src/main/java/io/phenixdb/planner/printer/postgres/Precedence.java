@@ -28,7 +28,7 @@ enum Precedence {
   }
 
   private static Precedence of(SqlNode node) {
-    if (!(node instanceof SqlCall call) || call.isA(SqlKind.QUERY)) {
+    if (!(node instanceof SqlCall call)) {
       return PRIMARY;
     }
     return switch (call.getKind()) {

@@ -7,6 +7,7 @@ import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
+import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -26,6 +27,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,6 +245,11 @@ final class QueryText {
       case SqlCall function when function.getKind() == SqlKind.COLLECTION_TABLE ->
           expressions.of(function.operand(0));
       case SqlCall unnest when unnest.getKind() == SqlKind.UNNEST -> unnest(unnest);
+      case SqlCall one
+          when one.getOperator() == RowsFrom.INSTANCE
+              && one.operandCount() == 1
+              && one.operand(0).getKind() == SqlKind.UNNEST ->
+          from(one.operand(0));
       case SqlCall functions when functions.getOperator() == RowsFrom.INSTANCE ->
           functions.getOperandList().stream()
               .map(this::sideBySide)
@@ -256,6 +263,11 @@ final class QueryText {
 
   /** A function in ROWS FROM, where it has no alias. */
   private String sideBySide(SqlNode item) {
+    if (item instanceof SqlCall unnest && unnest.getOperator() == SqlStdOperatorTable.UNNEST) {
+      return unnest.getOperandList().stream()
+          .map(array -> "unnest(" + expressions.asTexts(array) + ")")
+          .collect(Collectors.joining(", "));
+    }
     return item instanceof SqlCall function && function.getOperator() == RecordColumns.INSTANCE
         ? withColumns(function, "AS ")
         : from(item);
@@ -275,20 +287,33 @@ final class QueryText {
     if (unnest.operand(0) instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE) {
       return from(call) + " WITH ORDINALITY";
     }
-    return "unnest("
-        + expressions.list(unnest.getOperandList())
+    return (unnest.operandCount() > 1 ? "UNNEST(" : "unnest(")
+        + unnest.getOperandList().stream()
+            .map(expressions::asTexts)
+            .collect(Collectors.joining(", "))
         + (numbered ? ") WITH ORDINALITY" : ")");
   }
 
   private String aliased(SqlCall as) {
     List<SqlNode> operands = as.getOperandList();
-    String columns =
+    List<String> names =
         operands.size() > 2
-            ? operands.subList(2, operands.size()).stream()
-                .map(column -> name((SqlIdentifier) column))
-                .collect(Collectors.joining(", ", "(", ")"))
-            : "";
+            ? SqlIdentifier.simpleNames(operands.subList(2, operands.size()))
+            : functionColumns(operands.getFirst());
+    String columns =
+        names.isEmpty()
+            ? ""
+            : names.stream().map(naming::quoted).collect(Collectors.joining(", ", "(", ")"));
     return enclosed(operands.get(0)) + " " + name((SqlIdentifier) operands.get(1)) + columns;
+  }
+
+  private List<String> functionColumns(SqlNode item) {
+    return item.getKind() == SqlKind.COLLECTION_TABLE
+            && ((SqlCall) item).operand(0) instanceof SqlCall call
+            && call.getOperator().getNameAsId().names instanceof List<String> name
+            && name.size() == 2
+        ? naming.functionColumns(new QualifiedName(name.getFirst(), name.getLast()))
+        : List.of();
   }
 
   /** The text of a join includes the items before its comma, which no parentheses may hold. */

@@ -142,8 +142,11 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
   /** A text as it is stored; see {@link ExplicitText}. */
   public ResolvedText explicit(ResolvedText written, ConstantTexts constants) {
     try {
-      ResolvedText explicit =
-          respelled(written, new ExplicitText(written, constants, true).write());
+      ExplicitText first = new ExplicitText(written, constants, true);
+      ResolvedText explicit = respelled(written, first.write());
+      if (first.needsAnotherPass()) {
+        explicit = respelled(explicit, new ExplicitText(explicit, constants, true).write());
+      }
       if (explicit.shape().equals(written.shape())) {
         return explicit;
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.definition;
 
+import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -22,6 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
@@ -46,6 +48,7 @@ final class ExplicitText extends NameWriter {
   private final ConstantTexts constants;
   private final boolean plainView;
   private boolean namesColumns;
+  private int mergedAliases;
 
   ExplicitText(ResolvedText source, ConstantTexts constants, boolean namesColumns) {
     super(source, source.context().catalog());
@@ -65,11 +68,17 @@ final class ExplicitText extends NameWriter {
     SqlNode tree = super.tree();
     List<String> labels = names.result.stream().map(ResolvedNames.Output::label).toList();
     return plainView
+            && !needsAnotherPass()
             && hasStar(tree)
             && !labels.isEmpty()
             && Set.copyOf(labels).size() == labels.size()
         ? Selects.of(Trees.names(labels), Trees.as(tree, "frozen"), null)
         : tree;
+  }
+
+  /** Whether the text has new aliases, by which a star can be expanded once they are bound. */
+  boolean needsAnotherPass() {
+    return mergedAliases > 0;
   }
 
   private static boolean hasStar(SqlNode query) {
@@ -112,6 +121,9 @@ final class ExplicitText extends NameWriter {
     } else if (namesColumns && copy instanceof SqlSelect select) {
       select.setSelectList(
           Trees.list(select.getSelectList().stream().flatMap(this::expanded).toList()));
+      if (plainView && hasStar(select) && select.getFrom() instanceof SqlNode from) {
+        select.setFrom(withMergedAliases(from));
+      }
     } else if (namesColumns && call instanceof SqlJoin join && join.isNatural()) {
       nameCommonColumns(join, copy);
     } else if (namesColumns
@@ -152,10 +164,24 @@ final class ExplicitText extends NameWriter {
         : Stream.of(item);
   }
 
+  /**
+   * A merged column belongs to no table, so only an alias of USING tells it from others of its
+   * name.
+   */
+  private SqlNode withMergedAliases(SqlNode item) {
+    if (!(item instanceof SqlJoin join)) {
+      return item;
+    }
+    join.setLeft(withMergedAliases(join.getLeft()));
+    join.setRight(withMergedAliases(join.getRight()));
+    return join.getCondition() instanceof SqlNodeList
+        ? Trees.apply(MergedAlias.INSTANCE, join, Trees.name("merged_" + ++mergedAliases))
+        : join;
+  }
+
   private void nameCommonColumns(SqlJoin join, SqlCall copy) {
-    if (names.items.get(join.getLeft()) instanceof ResolvedNames.Item left
-        && names.items.get(join.getRight()) instanceof ResolvedNames.Item right) {
-      List<String> common = left.columns().stream().filter(right.columns()::contains).toList();
+    if (names.items.get(join.getLeft()) != null && names.items.get(join.getRight()) != null) {
+      List<String> common = names.commonColumns(join);
       copy.setOperand(NATURAL_OPERAND, Trees.truth(false));
       if (common.isEmpty() && join.getJoinType() == JoinType.INNER) {
         copy.setOperand(TYPE_OPERAND, JoinType.CROSS.symbol(SqlParserPos.ZERO));

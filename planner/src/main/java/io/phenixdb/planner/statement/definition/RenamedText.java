@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.definition;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
@@ -19,10 +20,13 @@ import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -31,6 +35,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +56,12 @@ final class RenamedText extends NameWriter {
   /** The ids of the relations that keep their old column names as aliases. */
   private final Set<Long> aliased = new HashSet<>();
 
+  /**
+   * The ids of the relations that share their name with another item, and so cannot keep it as an
+   * alias.
+   */
+  private final Set<Long> namesakes = new HashSet<>();
+
   /** The names in the graph patterns around the current node. Properties keep their names. */
   private Set<String> variables = Set.of();
 
@@ -66,8 +77,15 @@ final class RenamedText extends NameWriter {
           && call.operandCount() > 2
           && relation(call.operand(0)) instanceof SchemaMember relation) {
         aliased.add(columnOwner(relation));
+      } else if (isAliasedJoin(call)) {
+        Calls.within(call, SqlIdentifier.class).stream()
+            .flatMap(name -> Stream.ofNullable(relation(name)))
+            .map(this::columnOwner)
+            .filter(this::hasRenamedColumn)
+            .forEach(aliased::add);
       }
     }
+    findNamesakes();
     for (long id : difference.changed()) {
       if (joinColumns.stream()
           .anyMatch(name ->
@@ -81,6 +99,36 @@ final class RenamedText extends NameWriter {
 
   private static List<String> columns(Catalog catalog, long id) {
     return CatalogDifference.columnsOf(SchemaMember.of(catalog, id));
+  }
+
+  private void findNamesakes() {
+    Map<String, Set<Long>> byName = new HashMap<>();
+    Set<Long> withAlias = new HashSet<>();
+    for (SqlNode node : Calls.within(source.tree(), SqlNode.class)) {
+      if (relation(SqlUtil.stripAs(node)) instanceof SchemaMember relation
+          && ItemNames.of(node) instanceof String name) {
+        byName.computeIfAbsent(name, _ -> new HashSet<>()).add(relation.id());
+        if (node.getKind() == SqlKind.AS) {
+          withAlias.add(relation.id());
+        }
+      }
+    }
+    // Only a text that qualifies columns by their schema depends on the difference.
+    if (names.parts.values().stream().flatMap(Set::stream).anyMatch(part -> part.index() > 1)) {
+      byName.values().stream().filter(ids -> ids.size() > 1).forEach(namesakes::addAll);
+      namesakes.removeAll(withAlias);
+    }
+  }
+
+  private static boolean isAliasedJoin(SqlNode item) {
+    return item instanceof SqlCall as
+        && as.getOperator() == SqlStdOperatorTable.AS
+        && MergedAlias.join(as.operand(0)) instanceof SqlJoin;
+  }
+
+  private boolean hasRenamedColumn(long id) {
+    return columns(before, id).stream()
+        .anyMatch(name -> !difference.nameOf(new Reference(id, name)).equals(name));
   }
 
   private long columnOwner(SchemaMember relation) {
@@ -141,6 +189,15 @@ final class RenamedText extends NameWriter {
   /** A renamed relation has its old name as an alias, except for the row that the text is about. */
   private void requalify(List<String> qualifier, ResolvedNames.Part column) {
     boolean own = column.ofOwnRow() && source.text().kind() != Kind.TRIGGER;
+    if (!own
+        && namesakes.contains(column.column().objectId())
+        && SchemaMember.of(before, column.column().objectId()) instanceof SchemaMember namesake
+        && qualifier.getLast().equals(namesake.name().name())
+        && !nameOf(namesake).equals(namesake.name())) {
+      qualifier.clear();
+      qualifier.addAll(Trees.name(nameOf(namesake)).names);
+      return;
+    }
     SchemaMember old =
         own
             ? source.text().owner(before)
@@ -189,50 +246,81 @@ final class RenamedText extends NameWriter {
     if (old instanceof SqlJoin join && copy instanceof SqlJoin now) {
       now.setLeft(item(join.getLeft(), now.getLeft()));
       now.setRight(item(join.getRight(), now.getRight()));
+    } else if (isAliasedJoin(old) && old instanceof SqlCall as) {
+      List<String> aliases = ItemColumn.names(columnsOf(as));
+      boolean needed =
+          as.operandCount() > 2 || !aliases.equals(ItemColumn.names(columnsOf(as.operand(0))));
+      return Trees.as(
+          item(as.operand(0), ((SqlCall) copy).operand(0)),
+          as.<SqlIdentifier>operand(1).getSimple(),
+          needed ? aliases : List.of());
     } else if (old instanceof SqlCall call
         && copy instanceof SqlCall now
-        && (call.getKind() == SqlKind.TABLESAMPLE
-            || (call.getKind() == SqlKind.AS && call.operand(0) instanceof SqlJoin))) {
+        && (call.getKind() == SqlKind.TABLESAMPLE || call.getOperator() == MergedAlias.INSTANCE)) {
       now.setOperand(0, item(call.operand(0), now.operand(0)));
     } else if (relation(SqlUtil.stripAs(old)) instanceof SchemaMember relation) {
-      List<String> aliases =
+      String alias =
           old instanceof SqlCall as && as.getKind() == SqlKind.AS
-              ? SqlIdentifier.simpleNames(as.getOperandList().subList(1, as.operandCount()))
-              : List.of(relation.name().name());
+              ? as.<SqlIdentifier>operand(1).getSimple()
+              : relation.name().name();
       if (aliased.contains(columnOwner(relation))) {
-        return Trees.as(
-            SqlUtil.stripAs(copy),
-            aliases.getFirst(),
-            aliases(relation, aliases.subList(1, aliases.size())));
+        return Trees.as(SqlUtil.stripAs(copy), alias, ItemColumn.names(columnsOf(old)));
       } else if (old.getKind() != SqlKind.AS
-          && !nameOf(relation).name().equals(aliases.getFirst())) {
-        return Trees.as(copy, aliases.getFirst());
+          && !namesakes.contains(relation.id())
+          && !nameOf(relation).name().equals(alias)) {
+        return Trees.as(copy, alias);
       }
     }
     return copy;
   }
 
-  /** The aliases of all columns after the change. A partition may have its own order of columns. */
-  private List<String> aliases(SchemaMember relation, List<String> written) {
+  /** The columns of an item of the old text, with the names that they have in the new one. */
+  private List<ItemColumn> columnsOf(SqlNode item) {
+    if (MergedAlias.join(item) instanceof SqlJoin join) {
+      return ItemColumn.joined(
+          columnsOf(join.getLeft()),
+          columnsOf(join.getRight()),
+          join.isNatural()
+              ? names.commonColumns(join)
+              : join.getCondition() instanceof SqlNodeList using
+                  ? SqlIdentifier.simpleNames(using)
+                  : List.of());
+    }
+    if (item.getKind() == SqlKind.TABLESAMPLE) {
+      return columnsOf(((SqlCall) item).operand(0));
+    }
+    List<String> written =
+        item instanceof SqlCall as && as.getKind() == SqlKind.AS
+            ? SqlIdentifier.simpleNames(as.getOperandList().subList(2, as.operandCount()))
+            : List.of();
+    if (isAliasedJoin(item)) {
+      return ItemColumn.aliased(columnsOf(SqlUtil.stripAs(item)), written, joinColumns);
+    }
+    return relation(SqlUtil.stripAs(item)) instanceof SchemaMember relation
+            && !columns(before, columnOwner(relation))
+                .equals(columns(difference.after(), columnOwner(relation)))
+        ? ItemColumn.aliased(changedColumns(relation), written, joinColumns)
+        : ItemColumn.kept(names.columnsOf(item));
+  }
+
+  /** A partition may have its own order of columns. */
+  private List<ItemColumn> changedColumns(SchemaMember relation) {
     long id = columnOwner(relation);
     List<String> old =
         before.table(id) instanceof TableDefinition table
             ? table.visibleColumns(relation.id()).stream().map(ColumnDefinition::name).toList()
             : columns(before, id);
     List<String> added = new ArrayList<>(columns(difference.after(), id));
-    List<String> list = new ArrayList<>();
-    for (int i = 0; i < old.size(); i++) {
-      if (added.remove(difference.nameOf(new Reference(id, old.get(i))))) {
-        list.add(i < written.size() ? written.get(i) : old.get(i));
-      }
+    List<ItemColumn> all = new ArrayList<>();
+    for (String name : old) {
+      all.add(
+          new ItemColumn(
+              name,
+              added.remove(difference.nameOf(new Reference(id, name)))
+                  ? ItemColumn.Change.KEPT
+                  : ItemColumn.Change.DROPPED));
     }
-    for (String column : added) {
-      String name = column;
-      for (int number = 1; list.contains(name) || joinColumns.contains(name); number++) {
-        name = column + "_" + number;
-      }
-      list.add(name);
-    }
-    return list;
+    added.forEach(name -> all.add(new ItemColumn(name, ItemColumn.Change.ADDED)));
+    return all;
   }
 }
