@@ -465,21 +465,22 @@ void MaintenanceOption() :
 
 Statement AnalyzedTables(Span s) :
 {
+    final List<List<String>> columns = new ArrayList<List<String>>();
     final List<SqlNode> tables = new ArrayList<SqlNode>();
 }
 {
-    [ AddAnalyzedTable(tables) ( <COMMA> AddAnalyzedTable(tables) )* ]
-    { return new AnalyzeTable(s.end(this), new SqlNodeList(tables, s.pos())); }
+    [ AddAnalyzedTable(tables, columns) ( <COMMA> AddAnalyzedTable(tables, columns) )* ]
+    { return new AnalyzeTable(s.end(this), new SqlNodeList(tables, s.pos()), columns); }
 }
 
-/** All columns are analyzed, whichever are listed. */
-void AddAnalyzedTable(List<SqlNode> tables) :
+void AddAnalyzedTable(List<SqlNode> tables, List<List<String>> columns) :
 {
     final SqlIdentifier table;
+    SqlNodeList listed = SqlNodeList.EMPTY;
 }
 {
-    [ <ONLY> ] table = CompoundIdentifier() [ ParenthesizedSimpleIdentifierList() ]
-    { tables.add(table); }
+    [ <ONLY> ] table = CompoundIdentifier() [ listed = ParenthesizedSimpleIdentifierList() ]
+    { tables.add(table); columns.add(SqlIdentifier.simpleNames(listed)); }
 }
 
 /** PREPARE name [(type, ...)] AS statement; $1 and so on are names to the lexer. */

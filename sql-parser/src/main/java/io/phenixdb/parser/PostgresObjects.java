@@ -4,8 +4,12 @@ import io.phenixdb.parser.access.OwnerParser;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.routine.RoutineParser;
 import io.phenixdb.parser.statement.NoEffect;
+import io.phenixdb.parser.statement.NoEffect.Mention;
 import io.phenixdb.parser.text.TokenCursor;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -84,6 +88,7 @@ final class PostgresObjects {
 
   private final String sql;
   private final TokenCursor cursor;
+  private final List<Mention> mentions = new ArrayList<>();
 
   private PostgresObjects(String sql) {
     this.sql = sql;
@@ -104,19 +109,30 @@ final class PostgresObjects {
       return RoutineParser.parse(sql);
     }
     if (cursor.take("ALTER", "TABLE")) {
-      return new StorageProperties(sql).areAllActions() ? unusedProperty() : null;
+      StorageProperties properties = new StorageProperties(sql);
+      mentions.addAll(properties.columns());
+      return properties.areAllActions() ? unusedProperty() : null;
     }
     if (cursor.take("ALTER", "VIEW")) {
       refuseDefaultOfView();
       cursor.reset(0);
     }
     if (cursor.take("ALTER", "SEQUENCE") || cursor.take("ALTER", "INDEX")) {
-      String unused = cursor.writtenName();
+      String name = cursor.writtenName();
+      if (cursor.take("ALTER", "COLUMN")) {
+        if (cursor.seesInteger()) {
+          mentions.add(
+              new Mention(
+                  Mention.Kind.INDEX_EXPRESSION,
+                  Identifiers.folded(name),
+                  Long.toString(cursor.integer())));
+        }
+        return unusedProperty();
+      }
       return cursor.takeAny(
                   "SET LOGGED",
                   "SET UNLOGGED",
                   "SET TABLESPACE",
-                  "ALTER COLUMN",
                   "ATTACH PARTITION",
                   "SET (",
                   "RESET (")
@@ -212,8 +228,12 @@ final class PostgresObjects {
 
   /** Whether {@code name ON DOMAIN domain} follows; a table may be called domain too. */
   private boolean isOfDomain() {
-    String unused = cursor.writtenName();
-    return cursor.take("ON", "DOMAIN") && cursor.seesAnyName() && !cursor.sees("IS");
+    String name = cursor.seesAnyName() ? cursor.name() : "";
+    boolean ofDomain = cursor.take("ON", "DOMAIN") && cursor.seesAnyName() && !cursor.sees("IS");
+    if (ofDomain) {
+      mentions.add(new Mention(Mention.Kind.DOMAIN_CONSTRAINT, cursor.qualifiedName(), name));
+    }
+    return ofDomain;
   }
 
   private Statement unusedProperty() {
@@ -222,6 +242,6 @@ final class PostgresObjects {
 
   private Statement noEffect(String title, String reason) {
     cursor.reset(0);
-    return new NoEffect(new SqlParserPos(1, 1), title, cursor.until(";"), reason);
+    return new NoEffect(new SqlParserPos(1, 1), title, cursor.until(";"), reason, mentions);
   }
 }

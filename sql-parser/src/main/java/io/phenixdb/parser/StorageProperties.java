@@ -1,6 +1,10 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.statement.NoEffect.Mention;
 import io.phenixdb.parser.text.TokenCursor;
+import io.phenixdb.parser.tree.Identifiers;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the actions of an ALTER TABLE that tune PostgreSQL's storage and have no effect here. */
 final class StorageProperties {
@@ -23,6 +27,8 @@ final class StorageProperties {
   };
 
   private final StringBuilder rest;
+  private final String table;
+  private final List<Mention> columns = new ArrayList<>();
   private boolean found;
   private boolean others;
 
@@ -33,17 +39,22 @@ final class StorageProperties {
     cursor.expect("ALTER", "TABLE");
     cursor.skip("IF", "EXISTS");
     cursor.skip("ONLY");
-    String unused = cursor.writtenName();
+    table = cursor.writtenName();
     do {
       int comma = cursor.offset();
       cursor.skip(",");
       int start = cursor.offset();
       boolean property = seesProperty(cursor);
-      unused = cursor.until(",", ";");
+      String unused = cursor.until(",", ";");
       blank(comma, property ? cursor.offset() : found && !others ? start : comma);
       found |= property;
       others |= !property;
     } while (cursor.sees(","));
+  }
+
+  /** The columns whose properties are set. */
+  List<Mention> columns() {
+    return columns;
   }
 
   boolean areAllActions() {
@@ -65,14 +76,17 @@ final class StorageProperties {
     }
   }
 
-  private static boolean seesProperty(TokenCursor cursor) {
+  private boolean seesProperty(TokenCursor cursor) {
     int start = cursor.mark();
     String property;
     if (cursor.take("ALTER")) {
       cursor.skip("COLUMN");
-      String unused = cursor.writtenName();
+      String column = cursor.seesAnyName() ? cursor.name() : "";
       property =
           cursor.takeAny("SET STATISTICS", "SET STORAGE", "SET COMPRESSION", "SET (", "RESET (");
+      if (property != null) {
+        columns.add(new Mention(Mention.Kind.COLUMN, Identifiers.folded(table), column));
+      }
     } else {
       property = cursor.takeAny(TABLE_PROPERTIES);
     }

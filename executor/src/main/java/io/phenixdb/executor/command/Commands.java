@@ -141,10 +141,7 @@ public final class Commands implements CommandRunner {
       case Command.Rollback rollback -> transactions.rollback(rollback, context);
       case Command.LockTables lock -> transactions.lock(lock, context);
       case Command.Discard discard -> settings.discard(discard, context);
-      case Command.Savepoint savepoint -> {
-        context.session().savepoint(savepoint.name());
-        yield Outcome.DONE;
-      }
+      case Command.Savepoint savepoint -> transactions.savepoint(savepoint, context);
       case Command.ReleaseSavepoint savepoint -> {
         context.session().releaseSavepoint(savepoint.name());
         yield Outcome.DONE;

@@ -48,6 +48,21 @@ final class TransactionCommands {
         : Outcome.warning("no transaction is open; " + name + " did nothing");
   }
 
+  /**
+   * In the standard dialect a savepoint begins a transaction, which a client of PostgreSQL would
+   * never commit.
+   */
+  Outcome savepoint(Command.Savepoint savepoint, CommandContext context) {
+    Session session = context.session();
+    if (session.autoCommit()
+        && SettingDefinition.dialect(session.option(SettingDefinition.CATALOG_NAMES))
+            .isPostgres()) {
+      requireTransaction("SAVEPOINT", session);
+    }
+    session.savepoint(savepoint.name());
+    return Outcome.DONE;
+  }
+
   Outcome lock(Command.LockTables lock, CommandContext context) {
     if (lock.explicit() && context.session().autoCommit()) {
       requireTransaction("LOCK TABLE", context.session());

@@ -69,6 +69,10 @@ final class SessionFunctions {
           args ->
               (row, out) ->
                   out.appendLong(args.context().sequencePlace(args.longAt(0, row)).taken() ? 1 : 0);
+      case NEXTVAL_OF ->
+          args ->
+              (row, out) ->
+                  out.appendLong(args.context().nextSequenceValues(args.longAt(0, row), 1));
       case LASTVAL -> args -> (row, out) -> out.appendLong(args.context().lastSequenceValue());
       case SETVAL ->
           args ->

@@ -66,6 +66,7 @@ public enum LeaderNeed {
   private static boolean isOfLeader(ScalarFunction function) {
     return function instanceof LockFunction
         || function == SessionFunction.SETVAL
+        || function == SessionFunction.NEXTVAL_OF
         || function == SessionFunction.PG_NOTIFY
         || function == CatalogFunction.PG_XACT_STATUS;
   }

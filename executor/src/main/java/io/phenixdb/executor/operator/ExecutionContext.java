@@ -528,10 +528,22 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
     sessions().refuseReadOnlyToken("change a sequence");
+    refuseInReadOnlyTransaction(sequenceId);
     long first = transaction.nextSequenceValues(sequenceId, count);
     long increment = count == 1 ? 0 : sequenceIncrement(sequenceId);
     session.sequences().taken(sequenceId, first + (count - 1) * increment);
     return first;
+  }
+
+  private void refuseInReadOnlyTransaction(long sequenceId) {
+    if (transaction.readOnly()
+        && dialect().isPostgres()
+        && setting(SettingDefinition.TRANSACTION_READ_ONLY).equals("on")
+        && transaction.catalog().sequence(sequenceId) instanceof SequenceDefinition sequence
+        && !sequence.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
+      throw new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION, "cannot execute nextval() in a read-only transaction");
+    }
   }
 
   @Override

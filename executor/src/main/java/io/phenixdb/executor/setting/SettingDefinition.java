@@ -313,6 +313,7 @@ public record SettingDefinition(
             "The encoding of texts on PostgreSQL's port and in scripts of the console.",
             SettingDefinition::encoding),
         accepted("server_encoding", "UTF8", "Always UTF8.", "utf8", "utf-8"),
+        accepted("allow_system_table_mods", "off", "Always off.", "off", "false", "0"),
         accepted("standard_conforming_strings", "on", "Always on.", "on", "true", "1"),
         accepted(
             "default_text_search_config",

@@ -251,11 +251,16 @@ final class InformationSchemaRows {
     boolean postgres = reading.execution().dialect().isPostgres();
     for (SequenceDefinition sequence :
         reading.wanted(reading.catalog().sequences(), "sequence_schema", "sequence_name")) {
-      if (postgres && sequence.ownerTableId() != 0) {
-        continue; // there it is a part of its column
-      }
+
       TableDefinition owner =
           sequence.ownerTableId() == 0 ? null : reading.catalog().table(sequence.ownerTableId());
+      if (postgres
+          && owner != null
+          && owner.columns().stream()
+              .anyMatch(column ->
+                  column.sequenceId() == sequence.id() && column.identity().isDeclared())) {
+        continue; // PostgreSQL lists the sequences of serial columns, but not of identity columns.
+      }
       sink.add(
           reading.database(),
           reading.schema(sequence.name().schema()),

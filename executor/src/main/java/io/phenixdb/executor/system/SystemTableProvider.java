@@ -102,6 +102,7 @@ public final class SystemTableProvider implements SystemTables {
     standard("character_sets", DataTypeRows::characterSets);
     standard("column_domain_usage", UsageRows::columnDomains);
     standard("view_table_usage", UsageRows::viewTables);
+    standard("column_column_usage", UsageRows::generatingColumns);
     standard("view_column_usage", UsageRows::viewColumns);
     standard("view_routine_usage", UsageRows::viewRoutines);
     standard("column_privileges", GrantRows::columns);

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -95,6 +96,25 @@ final class UsageRows {
               reading.schema(table.name().schema()),
               table.name().name(),
               column.name());
+        }
+      }
+    }
+  }
+
+  static void generatingColumns(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+      for (ColumnDefinition generated : table.visibleColumns()) {
+        if (generated.generationSql() instanceof String sql
+            && reading.catalog().binding(table.id(), sql) instanceof Binding binding) {
+          binding.references().stream()
+              .filter(used -> used.objectId() == table.id() && !used.name().isEmpty())
+              .forEach(used ->
+                  sink.add(
+                      reading.database(),
+                      reading.schema(table.name().schema()),
+                      table.name().name(),
+                      used.name(),
+                      generated.name()));
         }
       }
     }

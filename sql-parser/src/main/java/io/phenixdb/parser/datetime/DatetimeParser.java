@@ -46,6 +46,10 @@ public final class DatetimeParser {
   private static final Pattern LETTERS = Pattern.compile("([a-z]+)\\.?");
   private static final Pattern ZONE_NAME = Pattern.compile("[a-z][\\w/+:-]*");
 
+  /** PostgreSQL's form with a letter before each field, as in {@code Y2026M01D31H10M30S00}. */
+  private static final Pattern LABELLED =
+      Pattern.compile("^y(\\d{4,})m(\\d+)d(\\d+)h(\\d+)mm?(\\d+)s");
+
   private final String text;
   private final boolean timeOfDay;
   private final Matcher token;
@@ -64,7 +68,9 @@ public final class DatetimeParser {
     if (written.length() > MAX_CHARACTERS) {
       throw format("it is longer than the limit of " + MAX_CHARACTERS + " characters");
     }
-    this.text = written.strip().toLowerCase(Locale.ROOT);
+    String folded = written.strip().toLowerCase(Locale.ROOT);
+    this.text =
+        folded.startsWith("y") ? LABELLED.matcher(folded).replaceFirst("$1-$2-$3 $4:$5:") : folded;
     this.timeOfDay = timeOfDay;
     this.token = NUMBER.matcher(text);
   }

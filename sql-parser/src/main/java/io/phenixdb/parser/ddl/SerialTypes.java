@@ -17,9 +17,10 @@ public final class SerialTypes {
 
   private SerialTypes() {}
 
-  /** Returns whether a word names one of them. */
+  /** Returns whether a word, which may be quoted, names one of them. */
   public static boolean isSerial(String word) {
-    return integer(word) != null;
+    boolean quoted = word.startsWith("\"") && word.equals(word.toLowerCase(Locale.ROOT));
+    return integer(quoted ? word.replace("\"", "") : word) != null;
   }
 
   /** Returns the integer type behind a name for which {@link #isSerial} holds. */

@@ -7,12 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -99,9 +102,25 @@ final class JsonRecords {
             new SqlIdentifier(List.of(ROW, ROW), position),
             org.apache.calcite.sql.SqlLiteral.createCharString(
                 column.name().getSimple(), position));
+    if (mayHaveRows(column.type().getTypeNameSpec())) {
+      return FunctionOperator.call(
+          "json_member",
+          position,
+          List.of(
+              SqlStdOperatorTable.CAST.createCall(
+                  position,
+                  FunctionOperator.call("json_field", position, operands),
+                  column.type())));
+    }
     return column.type().getTypeNameSpec() instanceof JsonTypeNameSpec
         ? FunctionOperator.call("json_field", position, operands)
         : SqlStdOperatorTable.CAST.createCall(
             position, FunctionOperator.call("json_field_text", position, operands), column.type());
+  }
+
+  private static boolean mayHaveRows(SqlTypeNameSpec type) {
+    return type instanceof SqlCollectionTypeNameSpec array
+        ? mayHaveRows(array.getElementTypeName())
+        : type.getClass() == SqlUserDefinedTypeNameSpec.class;
   }
 }

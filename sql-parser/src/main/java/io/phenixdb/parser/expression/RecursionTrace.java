@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * CYCLE a SET c USING p             p is ARRAY[a], then p || a; c is a = ANY (p), where rows end
  * </pre>
  *
- * Several columns are one row value in place of {@code a}, and a breadth-first order by them is
- * {@code ROW(depth, a, b)}. Each half of the query becomes a subquery, which also passes on the
- * traces of the row that it has read. Confined to one parse.
+ * Several columns are one row value in place of {@code a}; {@code path_element} makes one of a
+ * single column in the PostgreSQL dialect. Also, a breadth-first order by them is {@code ROW(depth,
+ * a, b)}. Each half of the query becomes a subquery, which also passes on the traces of the row
+ * that it has read. Confined to one parse.
  */
 public final class RecursionTrace {
 
@@ -62,13 +63,14 @@ public final class RecursionTrace {
     boolean one = columns.size() == 1;
     SqlNode level =
         one
-            ? SqlStdOperatorTable.ITEM.createCall(NOWHERE, previous(order), number(1))
+            ? FunctionOperator.call("path_depth", NOWHERE, List.of(previous(order)))
             : SqlStdOperatorTable.DOT.createCall(NOWHERE, previous(order), name("f1"));
     List<SqlNode> start = new ArrayList<>(columns);
     List<SqlNode> step = new ArrayList<>(columns);
     start.addFirst(number(0));
     step.addFirst(SqlStdOperatorTable.PLUS.createCall(NOWHERE, level, number(1)));
-    traces.add(new Trace(order, one ? array(start) : row(start), one ? array(step) : row(step)));
+    traces.add(
+        new Trace(order, one ? element(start) : row(start), one ? element(step) : row(step)));
   }
 
   /** Notes CYCLE; without values the mark is true or false. */
@@ -99,7 +101,7 @@ public final class RecursionTrace {
         throw ParseError.syntax(column.getParserPosition(), column + " is named twice", null);
       }
     }
-    return columns.size() == 1 ? columns.getFirst() : row(columns);
+    return columns.size() == 1 ? element(columns) : row(columns);
   }
 
   /**
@@ -240,6 +242,10 @@ public final class RecursionTrace {
 
   private static SqlNode array(List<SqlNode> elements) {
     return SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(NOWHERE, elements);
+  }
+
+  private static SqlNode element(List<SqlNode> values) {
+    return FunctionOperator.call("path_element", NOWHERE, List.copyOf(values));
   }
 
   private static SqlNode row(List<SqlNode> fields) {

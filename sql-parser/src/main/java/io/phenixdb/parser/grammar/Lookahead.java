@@ -358,7 +358,17 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   boolean variadicAhead() {
     return wordAhead("VARIADIC")
         && switch (kind(2)) {
-          case ARRAY, NULL, CAST, QUOTED_STRING, IDENTIFIER, QUOTED_IDENTIFIER, HOOK, LPAREN ->
+          case ARRAY,
+              ARRAY_AGG,
+              COALESCE,
+              CASE,
+              NULL,
+              CAST,
+              QUOTED_STRING,
+              IDENTIFIER,
+              QUOTED_IDENTIFIER,
+              HOOK,
+              LPAREN ->
               true;
           default -> false;
         };

@@ -38,7 +38,8 @@ public final class CreateFunction extends Statement {
   /**
    * What the statement says.
    *
-   * @param result the type of the value, or null for rows with columns, and for triggers
+   * @param result the type after RETURNS; null if there is none, for rows with columns, and for
+   *     triggers
    * @param columns of RETURNS TABLE
    * @param rows whether it returns rows
    * @param procedural whether it is written in PL/pgSQL

@@ -71,19 +71,16 @@ final class FunctionParser {
     while (!reader.atEnd() && !reader.sees(";")) {
       clause();
     }
-    List<Parameter> outputs =
+    boolean outputs =
         parameters.stream()
-            .filter(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode()))
-            .toList();
-    if (!outputs.isEmpty()) {
-      result = outputs.size() == 1 ? outputs.getFirst().type() : "record";
-    } else if (procedure) {
+            .anyMatch(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode()));
+    if (procedure && !outputs) {
       result = "void";
     }
     if (body == null) {
       throw ParseError.syntax(place, "the function has no body", "write AS $$ ... $$");
     }
-    if (result == null && columns.isEmpty() && !ofTriggers) {
+    if (result == null && !outputs && columns.isEmpty() && !ofTriggers) {
       throw ParseError.syntax(place, "the function does not say what it returns", null);
     }
     return new CreateFunction.Clauses(

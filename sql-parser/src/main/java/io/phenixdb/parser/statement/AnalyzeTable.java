@@ -34,10 +34,12 @@ public final class AnalyzeTable extends Statement {
           "verbose");
 
   private final SqlNodeList tables;
+  private final List<List<String>> columns;
 
   /** Creates the node. */
-  public AnalyzeTable(SqlParserPos position, SqlNodeList tables) {
+  public AnalyzeTable(SqlParserPos position, SqlNodeList tables, List<List<String>> columns) {
     super(position);
+    this.columns = List.copyOf(columns);
     this.tables = tables;
   }
 
@@ -56,6 +58,11 @@ public final class AnalyzeTable extends Statement {
     return tables;
   }
 
+  /** Returns the columns that are listed for each table. All columns are analyzed in any case. */
+  public List<List<String>> columns() {
+    return columns;
+  }
+
   @Override
   public String title() {
     return "ANALYZE";
@@ -68,7 +75,7 @@ public final class AnalyzeTable extends Statement {
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AnalyzeTable(position, children.list(0));
+    return new AnalyzeTable(position, children.list(0), columns);
   }
 
   @Override

@@ -10,6 +10,17 @@ public final class NoEffect extends Statement {
   private final String title;
   private final String text;
   private final String reason;
+  private final List<Mention> mentions;
+
+  /** A part of an object that the statement names, and that must exist. */
+  public record Mention(Kind kind, List<String> owner, String name) {
+    /** A key of an index is named by its number. */
+    public enum Kind {
+      COLUMN,
+      INDEX_EXPRESSION,
+      DOMAIN_CONSTRAINT
+    }
+  }
 
   /**
    * Creates the node.
@@ -18,8 +29,10 @@ public final class NoEffect extends Statement {
    * @param text all of it, as written
    * @param reason why there is nothing to do, as a part of a sentence
    */
-  public NoEffect(SqlParserPos position, String title, String text, String reason) {
+  public NoEffect(
+      SqlParserPos position, String title, String text, String reason, List<Mention> mentions) {
     super(position);
+    this.mentions = List.copyOf(mentions);
     this.title = title;
     this.text = text;
     this.reason = reason;
@@ -28,6 +41,11 @@ public final class NoEffect extends Statement {
   /** Returns why there is nothing to do. */
   public String reason() {
     return reason;
+  }
+
+  /** Returns the parts of objects that it names. */
+  public List<Mention> mentions() {
+    return mentions;
   }
 
   @Override

@@ -37,6 +37,7 @@ public final class ArrayFunctions {
       case ARRAY_POSITION -> args -> (row, out) -> ArrayElementFunctions.position(args, row, out);
       case ARRAY_POSITIONS -> args -> (row, out) -> ArrayElementFunctions.positions(args, row, out);
       case ARRAY_SET_SLICE -> args -> (row, out) -> ArrayElementFunctions.setSlice(args, row, out);
+      case ARRAY_SET_BLOCK -> ArrayBlock::set;
       case ARRAY_SET -> args -> (row, out) -> ArrayElementFunctions.set(args, row, out);
       case ARRAY_DIMS -> ArrayDimensions::bounds;
       case ARRAY_NDIMS -> ArrayDimensions::count;

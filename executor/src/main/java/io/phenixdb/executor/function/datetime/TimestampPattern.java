@@ -93,6 +93,15 @@ final class TimestampPattern {
         && !Character.isDigit(literal.text().charAt(0));
   }
 
+  private void set(String field, int value) {
+    if (numbers.put(field, value) instanceof Integer earlier && earlier != value) {
+      throw new DatabaseException(
+          SqlState.INVALID_DATETIME_FORMAT,
+          "'%s' has conflicting values for the field %s: %s and %s"
+              .formatted(text, field, earlier, value));
+    }
+  }
+
   private int number(String field, int otherwise) {
     return numbers.getOrDefault(field, otherwise);
   }
@@ -109,6 +118,14 @@ final class TimestampPattern {
       return numbers.containsKey("IDDD")
           ? first.plusDays(number("IDDD", 1) - 1L)
           : first.plusWeeks(number("IW", 1) - 1L).plusDays(number("ID", 1) - 1L);
+    }
+    if (numbers.containsKey("YYYY")
+        && !numbers.containsKey("DD")
+        && !numbers.containsKey("DDD")
+        && (numbers.containsKey("IW") || numbers.containsKey("IDDD"))) {
+      throw new DatabaseException(
+          SqlState.INVALID_DATETIME_FORMAT,
+          "the format '" + format + "' mixes Gregorian and ISO week dates; use IYYY for the year");
     }
     int year = number("YYYY", numbers.containsKey("CC") ? number("CC", 1) * 100 - 99 : 1);
     year = beforeChrist ? 1 - year : year;
@@ -168,41 +185,41 @@ final class TimestampPattern {
         boolean negative = at == 0 && text.startsWith("-");
         at += negative ? 1 : 0;
         beforeChrist ^= negative;
-        numbers.put("YYYY", digits(delimited ? MAX_YEAR_DIGITS : 4, name));
+        set("YYYY", digits(delimited ? MAX_YEAR_DIGITS : 4, name));
       }
       case "Y,YYY" -> {
         int thousands = digits(1, name);
         skipSeparator(',');
-        numbers.put("YYYY", thousands * 1000 + digits(3, name));
+        set("YYYY", thousands * 1000 + digits(3, name));
       }
-      case "YYY", "YY", "Y" -> numbers.put("YYYY", near(digits(name.length(), name)));
-      case "IYYY" -> numbers.put("IYYY", digits(4, name));
-      case "IYY", "IY", "I" -> numbers.put("IYYY", near(digits(name.length(), name)));
-      case "MON", "MONTH" -> numbers.put("MM", monthName(name.equals("MON")));
+      case "YYY", "YY", "Y" -> set("YYYY", near(digits(name.length(), name)));
+      case "IYYY" -> set("IYYY", digits(4, name));
+      case "IYY", "IY", "I" -> set("IYYY", near(digits(name.length(), name)));
+      case "MON", "MONTH" -> set("MM", monthName(name.equals("MON")));
       case "RM" -> {
         int month = ROMAN_MONTHS.indexOf(word().toUpperCase(Locale.ROOT)) + 1;
         if (month == 0) {
           throw misfit("a month in Roman digits");
         }
-        numbers.put("MM", month);
+        set("MM", month);
       }
       case "DAY", "DY" -> word();
-      case "DDD", "IDDD" -> numbers.put(name, digits(3, name));
-      case "J" -> numbers.put(name, digits(7, name));
-      case "D", "ID", "W", "Q" -> numbers.put(name, digits(1, name));
-      case "MM", "DD", "WW", "IW", "CC", "MI", "SS" -> numbers.put(name, digits(2, name));
-      case "HH24" -> numbers.put("HH", digits(2, name));
+      case "DDD", "IDDD" -> set(name, digits(3, name));
+      case "J" -> set(name, digits(7, name));
+      case "D", "ID", "W", "Q" -> set(name, digits(1, name));
+      case "MM", "DD", "WW", "IW", "CC", "MI", "SS" -> set(name, digits(2, name));
+      case "HH24" -> set("HH", digits(2, name));
       case "HH", "HH12" -> {
-        numbers.put("HH", digits(2, name));
+        set("HH", digits(2, name));
         twelveHours = true;
       }
-      case "SSSS", "SSSSS" -> numbers.put("SSSS", digits(5, name));
-      case "MS" -> numbers.put("US", fraction(3) * 1_000);
-      case "US" -> numbers.put("US", fraction(6));
+      case "SSSS", "SSSSS" -> set("SSSS", digits(5, name));
+      case "MS" -> set("US", fraction(3) * 1_000);
+      case "US" -> set("US", fraction(6));
       case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
         int width = name.charAt(2) - '0';
         int unit = (int) Math.pow(10, 6 - width);
-        numbers.put("US", (fraction(6) + unit / 2) / unit * unit);
+        set("US", (fraction(6) + unit / 2) / unit * unit);
       }
       case "AM", "PM", "A.M.", "P.M." -> {
         afternoon = oneOf("AM", "PM") == 1;
@@ -215,9 +232,9 @@ final class TimestampPattern {
         boolean taken = sign != '+' && at > 0 && text.charAt(at - 1) == '-';
         zoneSign = sign == '-' || taken ? -1 : 1;
         at += sign == '-' || sign == '+' ? 1 : 0;
-        numbers.put(name, digits(2, name));
+        set(name, digits(2, name));
       }
-      case "TZM" -> numbers.put(name, digits(2, name));
+      case "TZM" -> set(name, digits(2, name));
       default ->
           throw Errors.notSupported(
               "the field " + field.written() + " is for TO_CHAR alone; use TZH and TZM for zones");

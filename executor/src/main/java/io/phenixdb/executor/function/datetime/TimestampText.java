@@ -81,6 +81,15 @@ public final class TimestampText {
     long seconds = micros / MICROS_PER_SECOND;
     int fraction = (int) (micros % MICROS_PER_SECOND);
     long hour = seconds / 3600;
+    if (field.name().equals("RM")) {
+      // Negative intervals count back from December.
+      return months == 0
+          ? ""
+          : name(
+              ROMAN_MONTHS[Math.floorMod(months > 0 ? months - 1 : months, ROMAN_MONTHS.length)],
+              field,
+              4);
+    }
     long number =
         switch (field.name()) {
           case "YYYY" -> months / 12;

@@ -14,6 +14,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -138,8 +139,29 @@ public final class JsonRecords {
     } else if (!item.isArray()) {
       throw Errors.badText(item.text(), type);
     }
-    return item.elements().stream()
-        .map(element -> value(component, null, element, datetimes))
-        .toArray();
+    List<JsonItem> elements = item.elements();
+    if (component.kind() != TypeKind.JSON && shape(item, type).contains(0)) {
+      return new Object[0];
+    }
+    return elements.stream().map(element -> value(component, null, element, datetimes)).toArray();
+  }
+
+  /**
+   * The lengths of a JSON array's dimensions, which its first elements give; 22P02 if the others
+   * differ.
+   */
+  private static List<Integer> shape(JsonItem item, DataType type) {
+    if (!item.isArray()) {
+      return List.of();
+    }
+    List<JsonItem> elements = item.elements();
+    List<Integer> lengths =
+        new ArrayList<>(elements.isEmpty() ? List.of() : shape(elements.getFirst(), type));
+    if (!lengths.isEmpty()
+        && elements.stream().skip(1).anyMatch(other -> !shape(other, type).equals(lengths))) {
+      throw Errors.badText(item.text(), type);
+    }
+    lengths.addFirst(elements.size());
+    return lengths;
   }
 }

@@ -7,6 +7,9 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,25 +19,39 @@ import org.jspecify.annotations.Nullable;
 final class FormatFunction {
   private static final int MAX_WIDTH = 1_000_000;
 
-  private final Arguments args;
-  private final int row;
+  private final List<@Nullable String> values;
   private final String format;
   private final StringBuilder out = new StringBuilder();
   private int at;
   private int next = 1;
 
-  private FormatFunction(Arguments args, int row) {
-    this.args = args;
-    this.row = row;
-    this.format = args.string(0, row);
+  private FormatFunction(String format, List<@Nullable String> values) {
+    this.format = format;
+    this.values = values;
   }
 
-  static RowFunction of(Arguments args) {
+  private static List<@Nullable String> values(Arguments args, int row, boolean variadic) {
+    List<@Nullable String> values = new ArrayList<>();
+    if (!variadic) {
+      for (int i = 1; i < args.count(); i++) {
+        values.add(EncodingFunctions.text(args, i, row));
+      }
+    } else if (args.boxed(1, row) instanceof Object[] elements) {
+      for (Object element : elements) {
+        values.add(
+            element instanceof byte[] text ? new String(text, StandardCharsets.UTF_8) : null);
+      }
+    }
+    return values;
+  }
+
+  static RowFunction of(Arguments args, boolean variadic) {
     return (row, out) -> {
       if (args.isNull(0, row)) {
         out.appendNull();
       } else {
-        out.appendString(new FormatFunction(args, row).text());
+        out.appendString(
+            new FormatFunction(args.string(0, row), values(args, row, variadic)).text());
       }
     };
   }
@@ -129,11 +146,11 @@ final class FormatFunction {
 
   /** An argument as text; places without a position go on behind it. */
   private @Nullable String value(int argument) {
-    if (argument >= args.count()) {
+    if (argument > values.size()) {
       throw Errors.invalidArgument("FORMAT has too few values for '" + format + "'");
     }
     next = argument + 1;
-    return EncodingFunctions.text(args, argument, row);
+    return values.get(argument - 1);
   }
 
   private static String written(char type, @Nullable String value) {

@@ -42,7 +42,7 @@ final class NumberFormat {
   private int fractionPlaces;
   private int shift;
 
-  private NumberFormat(String format) {
+  private NumberFormat(String format, int maxFractionPlaces) {
     this.format = format;
     boolean behindPoint = false;
     boolean behindShift = false;
@@ -60,7 +60,9 @@ final class NumberFormat {
         }
         case "V" -> behindShift = true;
         case "9", "0" -> {
-          if (behindPoint) {
+          if (behindPoint && fractionPlaces >= maxFractionPlaces) {
+            continue;
+          } else if (behindPoint) {
             fractionPlaces++;
           } else {
             wholePlaces++;
@@ -74,7 +76,17 @@ final class NumberFormat {
   }
 
   static NumberFormat of(String format) {
-    return new NumberFormat(format);
+    return new NumberFormat(format, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The format without the decimal places beyond the significant digits of a floating-point number.
+   */
+  NumberFormat limited(double value, int significantDigits) {
+    int whole = String.format(Locale.ROOT, "%.0f", Math.abs(value)).length();
+    return has("EEEE") || whole + fractionPlaces <= significantDigits
+        ? this
+        : new NumberFormat(format, significantDigits - whole);
   }
 
   private Part partAt(int at) {
@@ -136,7 +148,6 @@ final class NumberFormat {
 
   /** NaN or an infinity by its name, where that fits into the places of the whole digits. */
   String write(double special) {
-    String sign = special < 0 ? "-" : filled ? " " : "";
     if (has("EEEE")) {
       return " " + "#".repeat(wholePlaces) + "." + "#".repeat(fractionPlaces + "EEEE".length());
     } else if (has("RN")) {
@@ -145,7 +156,7 @@ final class NumberFormat {
     String name = Double.toString(Math.abs(special));
     return name.length() > wholePlaces
         ? new Writing("#".repeat(wholePlaces), "#".repeat(fractionPlaces), special < 0).text()
-        : (filled ? " ".repeat(wholePlaces - name.length()) : "") + sign + name;
+        : new NumberFormat(format, 0).new Writing(name, "", special < 0).text();
   }
 
   /** Puts the digits of one number into their places. */

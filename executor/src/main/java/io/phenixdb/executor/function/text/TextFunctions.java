@@ -90,7 +90,8 @@ public final class TextFunctions {
               (row, out) ->
                   Decimals.append(
                       out, NumberFormat.of(args.string(1, row)).read(args.string(0, row)));
-      case FORMAT -> FormatFunction::of;
+      case FORMAT, FORMAT_ELEMENTS ->
+          args -> FormatFunction.of(args, function == TextFunction.FORMAT_ELEMENTS);
       case BLANK_PADDED ->
           args ->
               (row, out) -> {
@@ -165,7 +166,9 @@ public final class TextFunctions {
         : interval;
   }
 
-  private static String number(Arguments args, int row, NumberFormat format) {
+  private static String number(Arguments args, int row, NumberFormat written) {
+    NumberFormat format =
+        args.count() > 2 ? written.limited(args.doubleAt(0, row), args.intAt(2, row)) : written;
     Number value = args.number(0, row);
     if (!(value instanceof BigDecimal finite)) {
       return format.write(value.doubleValue());

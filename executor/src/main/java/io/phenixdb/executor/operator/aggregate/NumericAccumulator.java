@@ -57,7 +57,7 @@ final class NumericAccumulator implements AverageMerger.Averaging {
     for (int row = 0; row < input.size(); row++) {
       if (!column.isNull(row)) {
         Number value = NumericCodec.get(column, row);
-        add(groups[row], 1, value, needsSquares ? NumericArithmetic.multiply(value, value) : value);
+        add(groups[row], 1, value, needsSquares ? square(value) : value);
       }
     }
   }
@@ -102,6 +102,13 @@ final class NumericAccumulator implements AverageMerger.Averaging {
       }
     }
     return out.build();
+  }
+
+  /** Exact, since a variance is a small difference of such sums. */
+  private static Number square(Number value) {
+    return value instanceof BigDecimal finite
+        ? finite.multiply(finite)
+        : NumericArithmetic.multiply(value, value);
   }
 
   private Number spread(int group, boolean sample) {

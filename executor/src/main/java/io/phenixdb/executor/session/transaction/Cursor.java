@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * but another thread may close it.
  */
 public final class Cursor implements AutoCloseable {
+  /** The SQLSTATE classes of cardinality violations, data exceptions and PL/pgSQL errors. */
+  private static final Set<String> DATA_ERRORS = Set.of("21", "22", "P0");
+
   private final Source source;
   private final @Nullable PassedRows passed;
   private @Nullable Result result;
@@ -33,6 +37,10 @@ public final class Cursor implements AutoCloseable {
   private long position;
 
   private @Nullable FetchResult fetch;
+
+  /** An error of the statement that the first FETCH is to raise. */
+  private @Nullable DatabaseException pending;
+
   private boolean executing;
   private boolean exhausted;
   private boolean failed;
@@ -80,6 +88,20 @@ public final class Cursor implements AutoCloseable {
     }
   }
 
+  /**
+   * Runs the query of a DECLARE. As in PostgreSQL, an error in its data belongs to the first FETCH.
+   */
+  void open(long timeoutMillis) {
+    try {
+      execute(timeoutMillis);
+    } catch (DatabaseException error) {
+      if (!DATA_ERRORS.contains(error.state().code().substring(0, 2))) {
+        throw error;
+      }
+      pending = error;
+    }
+  }
+
   /** Notes that the statement was answered without a result, so that no rows are left. */
   public void finish() {
     exhausted = true;
@@ -88,7 +110,7 @@ public final class Cursor implements AutoCloseable {
 
   /** Whether the statement has run. */
   public boolean hasRun() {
-    return result != null || exhausted;
+    return result != null || exhausted || pending != null;
   }
 
   /** Whether the position is after the last row. */
@@ -226,6 +248,10 @@ public final class Cursor implements AutoCloseable {
   }
 
   private void requireUsable() {
+    if (pending != null && !failed) {
+      failed = true;
+      throw pending;
+    }
     if (closed || failed) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

@@ -162,7 +162,11 @@ public final class CursorStatement implements PreparedStatement {
             Boolean.FALSE.equals(scroll) ? null : new PassedRows(scroll != null, cursors));
     cursors.add(declare.name(), cursor, declare.hold());
     try {
-      cursor.execute(timeoutMillis);
+      if (declare.hold()) {
+        cursor.execute(timeoutMillis);
+      } else {
+        cursor.open(timeoutMillis);
+      }
     } catch (RuntimeException | Error failure) {
       cursors.close(declare.name());
       throw failure;

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.directory;
 
 import io.phenixdb.executor.operator.ScanKeys;
+import io.phenixdb.executor.operator.ScanKeys.NameFilter;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -9,6 +10,8 @@ import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -92,7 +95,14 @@ public final class ObjectDirectory {
 
   /** The members that have one of some names, or have a part or an array type with one. */
   public Stream<SchemaMember> named(ScanKeys.Names names) {
-    return members(byName.select(names));
+    List<NameFilter> patterns = new ArrayList<>(names.patterns());
+    // An array type has further underscores if its first name is taken.
+    for (NameFilter pattern : names.patterns()) {
+      for (String name = pattern.text(); name.startsWith("__"); name = name.substring(1)) {
+        patterns.add(new NameFilter(name.substring(1), pattern.whole()));
+      }
+    }
+    return members(byName.select(new ScanKeys.Names(patterns)));
   }
 
   /** The members of a schema. */

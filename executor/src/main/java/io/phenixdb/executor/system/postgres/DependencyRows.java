@@ -66,6 +66,7 @@ final class DependencyRows {
   void dependencies(CatalogRows rows) {
     new DumpRules(objects, schemas).dependencies(rows);
     new DefinitionDependencies(objects, schemas, rows).addAll();
+    rows.wanted().constraints().forEach(constraint -> ofConstraint(rows, constraint));
     for (PostgresType type : PostgresType.values()) {
       if (rows.wanted().hasBuiltIns() && TypeRows.isOfExtension(type)) {
         ofPgvector(rows, type.oid());
@@ -81,6 +82,28 @@ final class DependencyRows {
         table.columns().forEach(column -> ownSequence(rows, relation, column));
         relation.columns().forEach(column -> defaultValue(rows, relation, column));
       }
+    }
+  }
+
+  /**
+   * A key or an exclusion constraint owns its index, and a foreign key needs the one that it refers
+   * to.
+   */
+  private static void ofConstraint(CatalogRows rows, TableConstraint constraint) {
+    if (constraint.index() instanceof TableIndex index && constraint.foreign() == null) {
+      rows.add(
+          "classid",
+          RelationRows.tableOid("pg_class"),
+          "objid",
+          index.oid(),
+          "refclassid",
+          RelationRows.tableOid("pg_constraint"),
+          "refobjid",
+          constraint.oid(),
+          "deptype",
+          INTERNAL);
+    } else if (constraint.index() instanceof TableIndex referenced) {
+      dependency(rows, "pg_constraint", constraint.oid(), referenced.oid(), NORMAL);
     }
   }
 

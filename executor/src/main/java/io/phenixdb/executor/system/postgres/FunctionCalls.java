@@ -45,6 +45,7 @@ final class FunctionCalls implements CatalogCalls {
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
   private final String user;
+  private final boolean narrowed;
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
   private final StatementRows statements;
@@ -66,6 +67,7 @@ final class FunctionCalls implements CatalogCalls {
     this.followedMicros = followedMicros;
     this.engine = engine;
     this.user = context.user();
+    this.narrowed = context.sessions().isNarrowed();
     this.transaction = context.transaction();
     this.objects = objects;
     this.sizes = sizes;
@@ -182,6 +184,15 @@ final class FunctionCalls implements CatalogCalls {
       case PARTITION_TREE -> relation(first).partitionTree();
       case PG_PARTITION_ROOT -> relation(first).partitionRoot();
       case PG_RELATION_IS_UPDATABLE -> relation(first).updatableEvents(isTrue(arguments, 1));
+      case PG_INDEX_COLUMN_HAS_PROPERTY ->
+          relation(first)
+              .indexColumnHas((Long) present(arguments[1]), (String) present(arguments[2]));
+      case PG_INDEX_HAS_PROPERTY -> relation(first).indexHas((String) present(arguments[1]));
+      case PG_RELATION_FILENODE ->
+          names.relation(present(first)) instanceof Relation stored && stored.hasStorage()
+              ? Long.valueOf(stored.oid())
+              : null;
+      case SEQUENCE_ID -> privileges.usableSequence(present(first), narrowed);
       case INDEX_POSITION -> relation(first).indexPosition((Long) present(arguments[1]));
       case ACL_ENTRIES -> AccessLists.entries((List<?>) present(first), objects.principals());
       case HAS_PARAMETER_PRIVILEGE -> privileges.isSuperuser(privileges.withRole(arguments, 3)[0]);

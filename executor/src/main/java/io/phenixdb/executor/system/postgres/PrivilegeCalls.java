@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -179,5 +180,25 @@ final class PrivilegeCalls {
         .map(found ->
             any(role(role), SecuredObject.of(SecuredObject.Kind.SERVER, found.id()), privileges))
         .orElse(null);
+  }
+
+  /**
+   * The id of a sequence by its name or OID; 42501 unless the user may use it. A token's scope is
+   * checked by the planner, so it needs a literal name.
+   */
+  long usableSequence(Object name, boolean narrowedToken) {
+    if (!(names.relation(name) instanceof Relation sequence)
+        || sequence.kind() != Relation.SEQUENCE) {
+      throw new DatabaseException(SqlState.UNDEFINED_TABLE, "there is no sequence " + name);
+    }
+    String schema = sequence.name().schema();
+    if (narrowedToken
+        || !Boolean.TRUE.equals(onRelation(user, sequence.oid(), "USAGE"))
+        || !(schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
+            || Boolean.TRUE.equals(onSchema(user, objects.schemaOid(schema), "USAGE")))) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for sequence " + sequence.name());
+    }
+    return sequence.oid() - ObjectIds.FIRST_OWN;
   }
 }

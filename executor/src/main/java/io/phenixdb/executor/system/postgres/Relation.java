@@ -57,4 +57,9 @@ record Relation(
   boolean hasRows() {
     return kind == TABLE || kind == VIEW || kind == MATERIALIZED_VIEW || kind == FOREIGN_TABLE;
   }
+
+  /** Whether it has a {@code relfilenode}, which equals its OID. */
+  boolean hasStorage() {
+    return kind == TABLE || kind == MATERIALIZED_VIEW || kind == INDEX || kind == SEQUENCE;
+  }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.ViewTraits;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -114,5 +116,42 @@ record RelationCalls(CatalogObjects objects, long oid) {
             .toList()
             .indexOf(index.table().visibleColumns().get((int) columnNumber - 1));
     return position < 0 ? null : Long.valueOf(position + 1);
+  }
+
+  /** Null for an unknown index or property. */
+  @Nullable Boolean indexHas(String property) {
+    if (!(objects.index(oid) instanceof TableIndex index)) {
+      return null;
+    }
+    return switch (property.toLowerCase(Locale.ROOT)) {
+      case "clusterable", "backward_scan" -> index.isOrdered();
+      case "index_scan" -> !index.inverted();
+      case "bitmap_scan" -> index.vector() == null;
+      default -> null;
+    };
+  }
+
+  /** Null for an unknown index, column or property, and for the order of an included column. */
+  @Nullable Boolean indexColumnHas(long number, String property) {
+    if (!(objects.index(oid) instanceof TableIndex index)
+        || number < 1
+        || number > index.keys().size() + index.included().size()) {
+      return null;
+    }
+    String name = property.toLowerCase(Locale.ROOT);
+    if (number > index.keys().size()) {
+      return name.equals("returnable") || name.endsWith("orderable")
+          ? Boolean.valueOf(name.equals("returnable"))
+          : null;
+    }
+    IndexClauses.Key key = index.options().key((int) number - 1);
+    return switch (name) {
+      case "asc", "desc" -> index.isOrdered() && key.descending() == name.equals("desc");
+      case "nulls_first", "nulls_last" ->
+          index.isOrdered() && key.nullsFirst() == name.equals("nulls_first");
+      case "orderable", "returnable", "search_array", "search_nulls" -> index.isOrdered();
+      case "distance_orderable" -> index.vector() != null;
+      default -> null;
+    };
   }
 }

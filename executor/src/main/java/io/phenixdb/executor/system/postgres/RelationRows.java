@@ -55,7 +55,7 @@ final class RelationRows {
           "relam",
           index != null ? AccessMethods.oid(index) : stored ? HEAP : 0,
           "relfilenode",
-          stored || index != null ? relation.oid() : 0,
+          relation.hasStorage() ? relation.oid() : 0,
           "reltuples",
           -1,
           "relhasindex",
@@ -146,6 +146,8 @@ final class RelationRows {
 
   void attributes(CatalogRows rows) {
     for (Relation relation : rows.wanted().relations()) {
+      boolean partition =
+          objects.catalog().partitioned(relation.oid() - ObjectIds.FIRST_OWN) != null;
       TableDefinition table = relation.table();
       for (Attribute column : relation.columns()) {
         PostgresType type = PostgresType.of(column.typeOid());
@@ -185,10 +187,12 @@ final class RelationRows {
             "attgenerated",
             column.generated(),
             "attislocal",
-            table == null || !Lineage.of(table).inheritedColumns().contains(column.name()),
+            table == null
+                ? !partition
+                : !Lineage.of(table).inheritedColumns().contains(column.name()),
             "attinhcount",
             table == null
-                ? 0
+                ? (partition ? 1 : 0)
                 : new Inheritance(objects.catalog()).givingColumn(table, column.name()).size(),
             "attfdwoptions",
             foreignOptions(table, column),

@@ -48,4 +48,9 @@ record TableIndex(
   Map<String, String> parameters() {
     return vector == null ? options.parameters() : vector.options();
   }
+
+  /** Whether its access method is btree. */
+  boolean isOrdered() {
+    return vector == null && text == null && !inverted && options.method() == null;
+  }
 }

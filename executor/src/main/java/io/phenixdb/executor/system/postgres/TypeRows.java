@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
@@ -210,9 +211,29 @@ final class TypeRows {
     array(
         rows,
         ObjectIds.arrayOf(elementOid),
-        "_" + element.name(),
+        arrayName(element),
         objects.schemaOid(element.schema()),
         elementOid);
+  }
+
+  /** The element's name after as many underscores as make it unique. Shorter names choose first. */
+  private String arrayName(QualifiedName element) {
+    String shorter = element.name();
+    do {
+      shorter = shorter.startsWith("_") ? shorter.substring(1) : "";
+    } while (!shorter.isEmpty() && !isType(element.schema(), shorter));
+    String taken = shorter.isEmpty() ? "" : arrayName(new QualifiedName(element.schema(), shorter));
+    String name = "_" + element.name();
+    while (name.length() <= taken.length() || isType(element.schema(), name)) {
+      name = "_" + name;
+    }
+    return name;
+  }
+
+  private boolean isType(String schema, String name) {
+    QualifiedName full = new QualifiedName(schema, name);
+    return objects.catalog().type(full) != null
+        || SchemaMember.relation(objects.catalog(), full) != null;
   }
 
   private void array(CatalogRows rows, long oid, String name, long schema, long element) {
@@ -296,7 +317,7 @@ final class TypeRows {
         'p',
         "typtypmod",
         -1);
-    array(rows, ObjectIds.arrayOf(oid), "_" + type.name().name(), schema, oid);
+    array(rows, oid, type.name());
   }
 
   private void domain(CatalogRows rows, long oid, TypeDefinition type) {
@@ -556,7 +577,9 @@ final class TypeRows {
         "pronargdefaults",
         function.parameters().stream().filter(each -> each.defaultSql() != null).count(),
         "prorettype",
-        result(function),
+        function.traits().procedure() && !function.outputs().isEmpty()
+            ? PostgresType.RECORD.oid()
+            : result(function),
         "proargtypes",
         types,
         "proargnames",
@@ -566,7 +589,8 @@ final class TypeRows {
   }
 
   private long result(FunctionDefinition function) {
-    @Nullable String type = function.result();
+    @Nullable String type =
+        function.outputs().size() == 1 ? function.outputs().getFirst().type() : function.result();
     if (type == null) {
       return function.isOfTriggers() ? PostgresType.TRIGGER.oid() : PostgresType.RECORD.oid();
     }

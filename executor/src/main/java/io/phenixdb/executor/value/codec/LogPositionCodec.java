@@ -2,11 +2,18 @@ package io.phenixdb.executor.value.codec;
 
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.column.type.Numerics;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** PG_LSN: {@code 16/B374D848}. The key is the position in eight bytes. */
 public final class LogPositionCodec implements TypeCodec {
@@ -34,6 +41,22 @@ public final class LogPositionCodec implements TypeCodec {
       throw Errors.badText(text, type);
     }
     return box(Long.parseLong(halves.group(1), 16) << 32 | Long.parseLong(halves.group(2), 16));
+  }
+
+  @Override
+  public @Nullable UnaryOperator<Object> conversion(
+      DataType from, DataType to, DatetimeInput datetimes) {
+    return from.is(ExtendedKind.NUMERIC)
+        ? value -> ofNumber(NumericCodec.finite(Numerics.decode((byte[]) value), to))
+        : null;
+  }
+
+  private static byte[] ofNumber(BigDecimal number) {
+    BigInteger position = number.setScale(0, RoundingMode.HALF_UP).toBigInteger();
+    if (position.signum() < 0 || position.bitLength() > Long.SIZE) {
+      throw Errors.outOfRange(number, DataType.PG_LSN);
+    }
+    return box(position.longValue());
   }
 
   @Override

@@ -419,11 +419,15 @@ final class AggregateBinder {
           syntax.within() ? SqlState.UNDEFINED_FUNCTION : SqlState.WRONG_OBJECT_TYPE,
           "write %s(fraction) WITHIN GROUP (ORDER BY value)");
     }
-    List<RexNode> fractions = make.elements(arguments.getFirst());
+    return percentiles(arguments.getFirst());
+  }
+
+  private RexNode percentiles(RexNode given) {
+    List<RexNode> fractions = make.elements(given);
     if (fractions == null) {
-      return percentile(arguments.getFirst());
+      return percentile(given);
     }
-    List<RexNode> results = fractions.stream().map(this::percentile).toList();
+    List<RexNode> results = fractions.stream().map(this::percentiles).toList();
     return make.array(
         results.isEmpty() ? order.getFirst().value().getType() : results.getFirst().getType(),
         results);

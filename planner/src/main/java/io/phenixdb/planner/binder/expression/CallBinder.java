@@ -7,6 +7,7 @@ import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
+import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
@@ -22,6 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
@@ -33,8 +36,10 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.jspecify.annotations.Nullable;
 
 /** Decides what kind of function a call means, and binds it. Confined to one statement. */
 final class CallBinder {
@@ -47,6 +52,8 @@ final class CallBinder {
 
   /** Functions whose arguments are only evaluated if they are needed. */
   private static final Set<String> CONDITIONAL = Set.of("COALESCE");
+
+  private static final Pattern IO_FUNCTION = Pattern.compile("(\\w+?)_?(in|out)");
 
   private final ExpressionBinder binder;
   private final Expressions make;
@@ -148,7 +155,7 @@ final class CallBinder {
     return SystemTableDefinitions.SCHEMAS.contains(schema) || context.catalog().hasSchema(schema);
   }
 
-  /** The name of a type is a cast to it. */
+  /** The name of a type is a cast to it, and that of a field selects it from a row. */
   private RexNode notBuiltIn(SqlCall call, List<RexNode> arguments) {
     String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
     SqlParserPos position = call.getParserPosition();
@@ -170,6 +177,13 @@ final class CallBinder {
     if (type != null && arguments.size() == 1) {
       return binder.casts().cast(arguments.getFirst(), type, false, call);
     }
+    if (arguments.size() == 1
+        && inputOrOutput(name, arguments.getFirst(), call) instanceof RexNode converted) {
+      return converted;
+    }
+    if (arguments.size() == 1 && Rows.names(arguments.getFirst()).contains(name)) {
+      return binder.rows().field(arguments.getFirst(), name, call);
+    }
     String replacement = TypeResolver.replacement(name);
     if (replacement != null) {
       throw StatementErrors.unsupported(call, name + " is not supported", replacement);
@@ -180,6 +194,22 @@ final class CallBinder {
     }
     throw OverloadResolver.undefined(
         nameOf(call), arguments, call, NameSuggestions.hint(name, BuiltInNames.all()));
+  }
+
+  /**
+   * The I/O function of a type, such as {@code int4in} or {@code date_out}, as a cast; else null.
+   */
+  private @Nullable RexNode inputOrOutput(String name, RexNode argument, SqlCall call) {
+    Matcher parts = IO_FUNCTION.matcher(name);
+    if (!parts.matches()
+        || !(make.types().named(List.of(parts.group(1))) instanceof RelDataType type)) {
+      return null;
+    }
+    RexNode value = binder.coercion().cast(argument, type, false, call);
+    return parts.group(2).equals("in")
+        ? value
+        : make.when(
+            make.test(SqlStdOperatorTable.IS_NOT_NULL, value), binder.call("CONCAT", call, value));
   }
 
   /** A set-returning function in an expression: the query repeats its row for each element. */

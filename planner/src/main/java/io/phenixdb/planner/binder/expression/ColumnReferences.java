@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.NameRecorder;
@@ -14,11 +15,14 @@ import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.rewrite.tiering.TierRules;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
@@ -222,6 +226,17 @@ public final class ColumnReferences {
         if (column == null && parts.get(length).equals(XMIN)) {
           column = Namespace.find(source.columns(), HiddenColumns.ROW_ID, name);
         }
+        if (column == null
+            && UserFunctionNames.named(parts.subList(length, length + 1), functions.context())
+                .stream()
+                .anyMatch(function -> takesRow(function, source))) {
+          column =
+              new Column(
+                  parts.get(length),
+                  expressions.apply(
+                      Trees.call(parts.get(length), name.getComponent(0, length).plusStar()),
+                      scope));
+        }
         if (column == null) {
           throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
         }
@@ -237,6 +252,15 @@ public final class ColumnReferences {
       throw missingTable(name);
     }
     return fields(row, name, 0, scope);
+  }
+
+  /** Whether {@code t.f} can stand for {@code f(t)}. */
+  private static boolean takesRow(FunctionDefinition function, Source source) {
+    return !function.inputs().isEmpty()
+        && source.table() instanceof TableDefinition table
+        && TypeReference.of(function.inputs().getFirst().type())
+            .names()
+            .contains(table.name().name());
   }
 
   /** The fields that follow the part of a name that is a column. */

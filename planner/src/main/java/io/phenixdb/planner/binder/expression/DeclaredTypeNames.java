@@ -2,27 +2,25 @@ package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.scope.Column;
-import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
-import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
-import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,42 +35,30 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
             ? binder.columns().column(name, scope)
             : new Column("", binder.bind(argument, scope));
     DataType type = Expressions.typeOf(column.value());
+    DeclaredDomains domains = new DeclaredDomains(binder, scope);
     String declared =
-        argument.getKind() == SqlKind.CAST
-                && ((SqlCall) argument).operand(1) instanceof SqlDataTypeSpec target
-            ? domain(DomainValue.domainId(target.getTypeNameSpec(), context()), type)
-            : ofColumn(column.origin());
+        domains.definition(column.origin()) instanceof ColumnDefinition stored
+                && stored.declaredType() != null
+                && PostgresType.named(stored.declaredType()) instanceof PostgresType named
+            ? named.sqlName() + (type.component() == null ? "" : "[]")
+            : domain(domains.of(argument), type);
     if (declared == null) {
       declared =
           type.kind() == TypeKind.CHAR
               ? PostgresType.BPCHAR.sqlName()
-              : ofCatalog(column.value().getType());
+              : argument.getKind() == SqlKind.CAST
+                      && ((SqlCall) argument).operand(1) instanceof SqlDataTypeSpec target
+                      && isVarchar(target.getTypeNameSpec())
+                  ? PostgresType.VARCHAR.sqlName() + (type.component() == null ? "" : "[]")
+                  : ofCatalog(column.value().getType());
     }
     return declared == null
         ? binder.call("PG_TYPEOF", place, column.value())
         : binder.make().text(declared);
   }
 
-  private PlanningContext context() {
-    return binder.relations().context();
-  }
-
-  private @Nullable String ofColumn(@Nullable Origin origin) {
-    if (origin == null
-        || !(context().catalog().table(new QualifiedName(origin.schema(), origin.table()))
-            instanceof TableDefinition table)
-        || table.columnOrdinal(origin.column()) < 0) {
-      return null;
-    }
-    ColumnDefinition column = table.columns().get(table.columnOrdinal(origin.column()));
-    return column.declaredType() != null
-            && PostgresType.named(column.declaredType()) instanceof PostgresType named
-        ? named.sqlName() + (column.type().component() == null ? "" : "[]")
-        : domain(column.domainId(), column.type());
-  }
-
   private @Nullable String domain(long id, DataType type) {
-    return context().catalog().type(id) instanceof TypeDefinition domain
+    return binder.relations().context().catalog().type(id) instanceof TypeDefinition domain
         ? Identifiers.text(domain.name().name()) + (domain.dimensionsAbove(type) > 0 ? "[]" : "")
         : null;
   }
@@ -88,5 +74,12 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
               ? name + "[]"
               : null;
     };
+  }
+
+  private static boolean isVarchar(SqlTypeNameSpec type) {
+    return type instanceof SqlCollectionTypeNameSpec array
+        ? isVarchar(array.getElementTypeName())
+        : type.getClass() == SqlBasicTypeNameSpec.class
+            && type.getTypeName().getSimple().equals("VARCHAR");
   }
 }

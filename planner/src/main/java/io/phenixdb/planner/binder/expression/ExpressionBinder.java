@@ -131,7 +131,11 @@ public final class ExpressionBinder {
     }
     if (call.getOperator() instanceof Preferring preferring) {
       return bind(
-          call.<SqlNode>operand(0), scope.with(scope.names().preferring(preferring.preferred())));
+          call.<SqlNode>operand(0),
+          scope.with(
+              coercion.dialect().isPostgres()
+                  ? scope.names().only(preferring.preferred())
+                  : scope.names().preferring(preferring.preferred())));
     }
     if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
       return collated(bind(call.<SqlNode>operand(0), scope), collation);

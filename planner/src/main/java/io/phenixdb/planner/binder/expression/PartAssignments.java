@@ -4,6 +4,9 @@ import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -32,12 +35,18 @@ record PartAssignments(ExpressionBinder binder, Scope scope, SqlNode place) {
     }
     DataType type = Expressions.typeOf(old);
     List<SqlNode> slice = PartAssignment.sliceOf(step);
+    if (path.size() > 1
+        && path.size() <= type.dimensions()
+        && path.stream().allMatch(each -> PartAssignment.fieldOf(each) == null)
+        && path.stream().anyMatch(each -> !PartAssignment.sliceOf(each).isEmpty())) {
+      return withBlock(old, path, value);
+    }
     if (!slice.isEmpty()) {
       if (!rest.isEmpty() || type.component() == null) {
         throw StatementErrors.unsupported(
             place,
-            "only a slice of an array's first dimension can be set",
-            "set the elements one by one");
+            "a slice can be set only within the dimensions of an array's type",
+            "declare each dimension, as in INT[][]");
       }
       return binder.call(
           "ARRAY_SET_SLICE",
@@ -53,6 +62,28 @@ record PartAssignments(ExpressionBinder binder, Scope scope, SqlNode place) {
             ? binder.bind(value, scope)
             : changed(binder.call("ITEM", place, old, subscript), rest, value);
     return binder.call("ARRAY_SET", place, old, subscript, element);
+  }
+
+  /** Beside a slice, a subscript n stands for 1:n. The new elements may have any dimensions. */
+  private RexNode withBlock(RexNode array, List<SqlNode> path, SqlNode value) {
+    Expressions make = binder.make();
+    RexNode given = binder.bind(value, scope);
+    RexNode elements =
+        make.flattened(
+            Expressions.isFlexible(given)
+                ? binder.cast(given, Trees.type(Parameters.TEXTS))
+                : given);
+    List<RexNode> arguments =
+        new ArrayList<>(
+            List.of(
+                array, binder.coercion().assign(elements, make.flattened(array).getType(), value)));
+    for (int i = 0; i < Expressions.typeOf(array).dimensions(); i++) {
+      SqlNode step = i < path.size() ? path.get(i) : Trees.number(Integer.MAX_VALUE);
+      List<SqlNode> slice = PartAssignment.sliceOf(step);
+      (slice.isEmpty() ? List.of(Trees.number(1), step) : slice)
+          .forEach(bound -> arguments.add(position(bound)));
+    }
+    return make.call(ArrayFunction.ARRAY_SET_BLOCK, make.type(array.getType(), true), arguments);
   }
 
   private RexNode position(SqlNode subscript) {

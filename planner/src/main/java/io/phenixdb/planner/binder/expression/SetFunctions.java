@@ -105,6 +105,12 @@ public final class SetFunctions {
   /** Binds a call of one. */
   public Result bind(SqlCall written, Scope scope) {
     String name = CallBinder.nameOf(written);
+    if (name.endsWith("_RECORDSET")) {
+      return unnest(
+          new PopulatedRecords(binder, scope)
+              .populate(name.replace("RECORDSET", "RECORDS"), written),
+          written);
+    }
     Simple simple = SIMPLE.get(name);
     if (simple == null) {
       return other(new Call(name, binder.bind(written.getOperandList(), scope), written));
@@ -127,16 +133,7 @@ public final class SetFunctions {
     if (call.name().equals("TAKE_NOTIFICATIONS")) {
       return notifications(call);
     }
-    if (call.name().endsWith("_RECORDSET")) {
-      return unnest(
-          new DomainChecks(binder, call.place(), false)
-              .checked(
-                  binder
-                      .functions()
-                      .call(call.renamed(call.name().replace("RECORDSET", "RECORDS"))),
-                  0),
-          call.place());
-    }
+
     if (call.size() != 1) {
       throw call.undefined();
     }

@@ -102,14 +102,14 @@ final class SpecialCalls {
       case "JSON_OBJECT", "JSON_ARRAY", "JSON_VALUE", "JSON_QUERY", "JSON_EXISTS" ->
           new JsonSyntax(binder, scope).bind(call);
       case "JSON_POPULATE_RECORD", "JSONB_POPULATE_RECORD" ->
-          new DomainChecks(binder, call, false)
-              .checked(
-                  binder.functions().call(new Call(CallBinder.nameOf(call), arguments(call), call)),
-                  0);
+          new PopulatedRecords(binder, scope).populate(CallBinder.nameOf(call), call);
+      case "JSON_MEMBER" -> new PopulatedRecords(binder, scope).member(call);
       case "PG_TYPEOF" ->
           call.operandCount() == 1 && binder.coercion().dialect().isPostgres()
               ? new DeclaredTypeNames(binder, scope).bind(call.operand(0), call)
               : null;
+      case "PATH_ELEMENT" -> call.operandCount() == 0 ? null : pathElement(call);
+      case "PATH_DEPTH" -> call.operandCount() == 1 ? pathDepth(call) : null;
       case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
       case "HYBRID_RANK" ->
           throw StatementErrors.at(
@@ -231,5 +231,25 @@ final class SpecialCalls {
                   .reason();
         },
         scope);
+  }
+
+  /** What SEARCH or CYCLE keeps of one column. Only the PostgreSQL dialect makes it a row. */
+  private RexNode pathElement(SqlCall call) {
+    if (binder.coercion().dialect().isPostgres()) {
+      return binder.rows().row(arguments(call));
+    }
+    return binder.bind(
+        call.operandCount() == 1
+            ? call.<SqlNode>operand(0)
+            : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
+                call.getParserPosition(), call.getOperandList()),
+        scope);
+  }
+
+  private RexNode pathDepth(SqlCall call) {
+    RexNode element = arguments(call).getFirst();
+    return binder.rows().fields(element) instanceof List<RexNode> fields && !fields.isEmpty()
+        ? fields.getFirst()
+        : binder.call("ITEM", call, element, binder.make().integer(1));
   }
 }

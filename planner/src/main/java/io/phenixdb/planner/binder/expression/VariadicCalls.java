@@ -4,7 +4,10 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
+import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,14 @@ final class VariadicCalls {
     }
     boolean missing = RexLiteral.isNullLiteral(array);
     List<RexNode> elements = missing ? List.of() : leaves(array);
+    if (elements == null && name.equals("FORMAT") && fixed.size() == 1) {
+      return make.call(
+          TextFunction.FORMAT_ELEMENTS,
+          make.type(DataType.VARCHAR, true),
+          List.of(
+              binder.coercion().convert(fixed.getFirst(), DataType.VARCHAR),
+              binder.coercion().convert(make.flattened(array), Parameters.TEXTS)));
+    }
     if (elements == null) {
       throw StatementErrors.unsupported(
           call,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -27,6 +28,7 @@ import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlStarExclude;
 import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** The bound items of a select list, as GROUP BY and ORDER BY refer to them. Immutable. */
@@ -43,6 +45,11 @@ record SelectList(List<Item> items) {
         columns.forEach(column ->
             items.add(new Item(column.name(), column.value(), column.origin(), column.computed())));
         continue;
+      }
+      if (node instanceof SqlCall as
+          && as.getKind() == SqlKind.AS
+          && binder.coercion().dialect().isPostgres()) {
+        refuseTrailingJunk(as);
       }
       SqlNode expression = SqlUtil.stripAs(node);
       Column column =
@@ -201,5 +208,21 @@ record SelectList(List<Item> items) {
   /** A cast to a vector of any dimension leaves its operand untyped; nothing completes an item. */
   private static RexNode value(SqlNode item, Scope scope, ExpressionBinder binder) {
     return binder.coercion().declared(binder.bind(item, scope));
+  }
+
+  /** A malformed number such as {@code 10k} or {@code 1e} would pass for a number with an alias. */
+  private static void refuseTrailingJunk(SqlCall as) {
+    SqlParserPos value = as.operand(0).getParserPosition();
+    if ((as.operand(0) instanceof SqlNumericLiteral || as.operand(0) instanceof SqlDynamicParam)
+        && as.operand(1) instanceof SqlIdentifier alias
+        && !alias.getParserPosition().isQuoted()
+        && alias.getParserPosition().getLineNum() == value.getEndLineNum()
+        && alias.getParserPosition().getColumnNum() == value.getEndColumnNum() + 1) {
+      throw StatementErrors.at(
+          alias,
+          SqlState.SYNTAX_ERROR,
+          "trailing junk after a number: " + alias,
+          "put a blank or AS before an alias");
+    }
   }
 }

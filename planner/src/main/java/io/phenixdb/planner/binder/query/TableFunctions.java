@@ -15,6 +15,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.search.HitContext;
+import io.phenixdb.planner.binder.search.LexemeStatistics;
 import io.phenixdb.planner.binder.search.SimilarRows;
 import io.phenixdb.planner.binder.time.Forecasts;
 import io.phenixdb.planner.binder.time.TimeWindows;
@@ -24,6 +25,8 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.rewrite.graph.TableOperator;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -228,6 +231,9 @@ final class TableFunctions {
     TableNames tables = new TableNames(binder, scope);
     return switch (name) {
       case "tumble", "hop", "session" -> TimeWindows.query(call, tables);
+      case "ts_stat" -> LexemeStatistics.query(call, binder.relations()::prepared);
+      case "pg_sequence_parameters" ->
+          call.operandCount() == 1 ? sequenceParameters(call.operand(0)) : null;
       case "forecast" -> Forecasts.query(call);
       case "similar_rows" -> SimilarRows.query(call, tables);
       case "context" ->
@@ -255,6 +261,32 @@ final class TableFunctions {
     }
     return new FromBinder.Bound(
         rows, Namespace.of(new Source(alias, null, columns, null, scalar, false)));
+  }
+
+  private static SqlNode sequenceParameters(SqlNode oid) {
+    return SelectBuilder.select(
+            Trees.aliased(
+                Trees.columns(
+                    "$sequence",
+                    List.of(
+                        "seqstart",
+                        "seqmin",
+                        "seqmax",
+                        "seqincrement",
+                        "seqcycle",
+                        "seqcache",
+                        "seqtypid")),
+                List.of(
+                    "start_value",
+                    "minimum_value",
+                    "maximum_value",
+                    "increment",
+                    "cycle_option",
+                    "cache_size",
+                    "data_type")))
+        .from(Trees.name("pg_catalog", "pg_sequence"), "$sequence")
+        .where(Trees.equal(Trees.name("$sequence", "seqrelid"), oid))
+        .build();
   }
 
   /** A scalar function is a table of one row. */

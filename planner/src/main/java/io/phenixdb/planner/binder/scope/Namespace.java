@@ -85,6 +85,18 @@ public record Namespace(List<Source> sources, List<Column> columns) {
             column.value() instanceof RexInputRef reference && ids.get(reference.getIndex()));
   }
 
+  /** The names of the items with some aliases. */
+  public Namespace only(Predicate<String> aliases) {
+    List<Column> others =
+        sources.stream()
+            .filter(source -> !aliases.test(source.alias()))
+            .flatMap(source -> source.columns().stream())
+            .toList();
+    return new Namespace(
+        sources.stream().filter(source -> aliases.test(source.alias())).toList(),
+        columns.stream().filter(column -> !others.contains(column)).toList());
+  }
+
   /** The same names, but unqualified ones find the columns of the items with some aliases first. */
   public Namespace preferring(Predicate<String> aliases) {
     Map<Boolean, List<Column>> ofItem =

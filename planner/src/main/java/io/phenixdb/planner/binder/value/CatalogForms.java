@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.value;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -34,7 +35,19 @@ public final class CatalogForms {
   private CatalogForms() {}
 
   static void addTo(Map<String, Form> forms) {
-    forms.put("NEXTVAL", Form.of(1, (functions, call) -> nextValue(functions, name(call))));
+    forms.put(
+        "NEXTVAL",
+        Form.of(
+            1,
+            (functions, call) ->
+                name(call) instanceof SqlIdentifier name
+                    ? nextValue(functions, name)
+                    : functions
+                        .make()
+                        .call(
+                            SessionFunction.NEXTVAL_OF,
+                            DataType.BIGINT,
+                            computedId(functions, call))));
     forms.put(
         "PG_PARTITION_ROOT",
         (functions, call) ->
@@ -43,6 +56,16 @@ public final class CatalogForms {
                 .convert(
                     functions.declared(call),
                     functions.make().types().of(PostgresType.REGCLASS, true)));
+    forms.put(
+        "PG_FILENODE_RELATION",
+        Form.of(
+            2,
+            (functions, call) ->
+                functions
+                    .coercion()
+                    .convert(
+                        functions.call(call.to("PG_RELATION_FILENODE", call.get(1))),
+                        functions.make().types().of(PostgresType.REGCLASS, true))));
     forms.put("_PG_TRUETYPID", belowDomain("atttypid", "typbasetype"));
     forms.put("_PG_TRUETYPMOD", belowDomain("atttypmod", "typtypmod"));
     forms.put(
@@ -131,7 +154,11 @@ public final class CatalogForms {
       return functions.make().nullOf(DataType.BIGINT);
     }
     List<RexNode> arguments = new ArrayList<>(call.arguments());
-    arguments.set(0, functions.make().integer(sequence(functions.context(), name(call)).id()));
+    arguments.set(
+        0,
+        name(call) instanceof SqlIdentifier name
+            ? functions.make().integer(sequence(functions.context(), name).id())
+            : computedId(functions, call));
     return functions.declared(new Call(call.name(), arguments, call.place()));
   }
 
@@ -146,8 +173,28 @@ public final class CatalogForms {
     return sequence;
   }
 
-  /** The name in the first argument: a string literal, perhaps cast to {@code regclass}. */
-  private static SqlIdentifier name(Call call) {
+  private static RexNode computedId(Functions functions, Call call) {
+    RexNode oid =
+        functions
+            .coercion()
+            .cast(
+                functions.coercion().declared(call.get(0)),
+                functions.make().types().of(PostgresType.REGCLASS, true),
+                false,
+                call.place());
+    return functions
+        .make()
+        .call(
+            CatalogFunction.SEQUENCE_ID,
+            DataType.BIGINT,
+            functions.coercion().convert(oid, DataType.BIGINT));
+  }
+
+  /**
+   * The name in the first argument if that is a string literal, perhaps cast to {@code regclass};
+   * else null.
+   */
+  private static @Nullable SqlIdentifier name(Call call) {
     RexNode argument = call.get(0);
     String text =
         Untyped.textOf(
@@ -155,8 +202,7 @@ public final class CatalogForms {
                 ? ((RexCall) argument).getOperands().get(1)
                 : argument);
     if (text == null) {
-      throw StatementErrors.unsupported(
-          call.place(), call.name() + " needs the name of its sequence as a string literal", null);
+      return null;
     }
     SqlNode place =
         Untyped.of(argument) instanceof Untyped literal ? literal.place() : call.place();
@@ -170,7 +216,7 @@ public final class CatalogForms {
       return null;
     }
     PlanningContext context = functions.context();
-    SqlIdentifier name = name(call);
+    SqlIdentifier name = Objects.requireNonNull(name(call));
     TableDefinition table = new CatalogNames(context).find(name, context.catalog()::table);
     if (table == null) {
       throw StatementErrors.at(name, SqlState.UNDEFINED_TABLE, "there is no table " + name);

@@ -2,6 +2,8 @@ package io.phenixdb.planner.binder.value;
 
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
+import io.phenixdb.planner.catalog.builtin.RowValueFunction;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -11,11 +13,15 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.linq4j.Ord;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlNode;
@@ -48,7 +54,7 @@ public final class CommonTypes {
     List<RexNode> values =
         given.stream().allMatch(Expressions::isFlexible)
             ? given.stream().map(coercion::declared).toList()
-            : given;
+            : withTypedNullFields(given);
     RelDataType known = null;
     for (RexNode value : values) {
       known =
@@ -153,5 +159,49 @@ public final class CommonTypes {
           unify(rows.stream().map(row -> row.get(column)).toList(), construct, place).iterator();
       rows.forEach(row -> row.set(column, unified.next()));
     }
+  }
+
+  /**
+   * A NULL in a row constructor, which is text by itself, takes the type of that field in another
+   * row.
+   */
+  private List<RexNode> withTypedNullFields(List<RexNode> values) {
+    List<RexNode> constructors =
+        values.stream()
+            .filter(value ->
+                BuiltinOperator.functionOf(value) == RowValueFunction.ROW
+                    && Expressions.typeOf(value).definedId() == 0)
+            .toList();
+    if (constructors.size() < 2
+        || !values.stream()
+            .allMatch(value ->
+                RexLiteral.isNullLiteral(value)
+                    || BuiltinOperator.functionOf(value) == RowValueFunction.ROW)) {
+      return values;
+    }
+    Map<Integer, RexNode> nulls = new HashMap<>();
+    for (RexNode row : constructors) {
+      Ord.forEach(
+          ((RexCall) row).getOperands(),
+          (field, i) -> {
+            if (!RexLiteral.isNullLiteral(field)) {
+              nulls.putIfAbsent(i, make.nullOf(Expressions.typeOf(field)));
+            }
+          });
+    }
+    return values.stream()
+        .map(value ->
+            value instanceof RexCall row && Expressions.typeOf(row).definedId() == 0
+                ? new Rows(coercion)
+                    .row(
+                        Rows.names(row),
+                        Ord.zip(row.getOperands()).stream()
+                            .map(field ->
+                                RexLiteral.isNullLiteral(field.e)
+                                    ? nulls.getOrDefault(field.i, field.e)
+                                    : field.e)
+                            .toList())
+                : value)
+        .toList();
   }
 }

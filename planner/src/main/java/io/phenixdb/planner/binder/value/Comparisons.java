@@ -4,23 +4,27 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -98,6 +102,9 @@ public final class Comparisons {
           SqlState.SYNTAX_ERROR,
           "a row of " + left.size() + " values cannot be compared with one of " + right.size());
     }
+    if (left.isEmpty()) {
+      throw StatementErrors.unsupported(place, "rows without fields cannot be compared", null);
+    }
     Supplier<List<RexNode>> each =
         () ->
             IntStream.range(0, left.size())
@@ -163,6 +170,10 @@ public final class Comparisons {
     if ((Casts.isInteger(first) && Casts.isInteger(second))
         || (first.kind() == second.kind() && Casts.isMoment(first))) {
       return new Pair(left, right);
+    }
+    if (isBeyondTimestamps(left, second) || isBeyondTimestamps(right, first)) {
+      return new Pair(
+          coercion.convert(left, DataType.DATE), coercion.convert(right, DataType.DATE));
     }
     Coercion.requireDimension(first, second, place);
     RelDataType common =
@@ -282,5 +293,19 @@ public final class Comparisons {
     return Float.isFinite(limit)
         ? new Pair(left, make.builder().makeConstant((double) limit, left.getType()))
         : null;
+  }
+
+  /**
+   * Whether a constant date is too late to become a timestamp. It is then compared with the
+   * timestamp's date.
+   */
+  private static boolean isBeyondTimestamps(RexNode date, DataType other) {
+    return Casts.isMoment(other)
+        && typeOf(date).kind() == TypeKind.DATE
+        && date instanceof RexCall call
+        && call.getOperator() instanceof ConstantOperator known
+        && known.constant().value() instanceof Long day
+        && day > TimeUnit.MICROSECONDS.toDays(Long.MAX_VALUE)
+        && !Infinity.is(TypeKind.DATE, day);
   }
 }

@@ -5,11 +5,13 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,8 @@ final class DatetimeForms {
       type =
           call.name().equals("DATE_PART")
               ? DataType.DOUBLE
-              : field.scale() == 0 || call.type(1).kind() == TypeKind.DATE
+              : (field.scale() == 0 || call.type(1).kind() == TypeKind.DATE)
+                      && !mentionsInfinity(call.get(1))
                   ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
                   : DataType.NUMERIC;
     }
@@ -319,5 +322,17 @@ final class DatetimeForms {
     return functions
         .coercion()
         .convert(interval, IntervalTypes.of(make, given.test(2, 4), given.test(4, 7) || !dayTime));
+  }
+
+  /**
+   * Whether a value is computed from an infinite constant, as in {@code COALESCE(valid_to,
+   * 'infinity')}.
+   */
+  private static boolean mentionsInfinity(RexNode value) {
+    return value instanceof RexCall call
+        && (call.getOperator() instanceof ConstantOperator known
+            ? known.constant().value() instanceof Long moment
+                && Infinity.is(known.constant().type().kind(), moment)
+            : call.getOperands().stream().anyMatch(DatetimeForms::mentionsInfinity));
   }
 }

@@ -7,13 +7,16 @@ import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
@@ -22,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Conditional functions, and functions of text and numbers that stand for others. Stateless. */
 final class ValueForms {
+  /** The significant digits that PostgreSQL shows. */
+  private static final int REAL_DIGITS = 6;
+
+  private static final int DOUBLE_DIGITS = 15;
+
   private ValueForms() {}
 
   static void addTo(Map<String, Form> forms) {
@@ -73,6 +81,7 @@ final class ValueForms {
                     ? functions.declared(
                         call.to(call.name(), call.get(0), call.get(1), functions.make().integer(0)))
                     : null));
+    forms.put("TO_CHAR", Form.of(2, ValueForms::formatted));
     forms.put("SERIES", ValueForms::series);
     forms.put("ARRAY_FILL", ValueForms::filled);
     forms.put("QUOTE_LITERAL", Form.of(1, ValueForms::quoted));
@@ -140,8 +149,32 @@ final class ValueForms {
         : null;
   }
 
-  /** Arguments: value, lengths. Several dimensions are calls within each other. */
+  private static void requireLowerBoundsOfOne(Functions functions, Call call) {
+    List<RexNode> bounds =
+        functions
+            .make()
+            .elements(functions.coercion().convert(call.get(2), DataType.array(DataType.INTEGER)));
+    List<RexNode> lengths =
+        functions
+            .make()
+            .elements(functions.coercion().convert(call.get(1), DataType.array(DataType.INTEGER)));
+    if (bounds == null
+        || lengths == null
+        || bounds.size() != lengths.size()
+        || !bounds.stream()
+            .allMatch(bound ->
+                bound instanceof RexLiteral literal && BigDecimal.ONE.equals(literal.getValue()))) {
+      throw StatementErrors.unsupported(
+          call.place(), "array_fill takes only the lower bound 1 for each dimension", null);
+    }
+  }
+
+  /** Arguments: value, lengths [, lower bounds]. Several dimensions are calls within each other. */
   private static @Nullable RexNode filled(Functions functions, Call call) {
+    if (call.size() == 3) {
+      requireLowerBoundsOfOne(functions, call);
+      return functions.call(call.to(call.name(), call.get(0), call.get(1)));
+    }
     List<RexNode> lengths = call.size() == 2 ? functions.make().elements(call.get(1)) : null;
     if (lengths == null || lengths.size() < 2) {
       return null;
@@ -356,5 +389,23 @@ final class ValueForms {
             call.get(0),
             make.integer(call.type(0).precision()));
     return functions.declared(call.to(call.name(), padded));
+  }
+
+  /**
+   * A third argument limits the digits of a floating-point number. Stored expressions keep all, as
+   * their indexes do.
+   */
+  private static @Nullable RexNode formatted(Functions functions, Call call) {
+    if (call.type(0).layout() != Layout.DOUBLE || !functions.context().isTransientPostgres()) {
+      return null;
+    }
+    Expressions make = functions.make();
+    return make.call(
+        TextFunction.TO_CHAR,
+        make.type(DataType.VARCHAR, true),
+        List.of(
+            call.get(0),
+            functions.coercion().convert(call.get(1), DataType.VARCHAR),
+            make.integer(call.type(0).kind() == TypeKind.REAL ? REAL_DIGITS : DOUBLE_DIGITS)));
   }
 }

@@ -28,6 +28,8 @@ public enum ArrayFunction implements ScalarFunction {
           .gives(typeOf(0))
           .nullable()
           .hidden()),
+  /** Arguments: array, the new elements, the first and last position in each dimension. */
+  ARRAY_SET_BLOCK(operator().seesNulls()),
   /** The elements of the last dimension, as one array. */
   ARRAY_FLATTENED(Declaration.operator()),
   /** The elements of the arrays in an array; NULL if there are none. */

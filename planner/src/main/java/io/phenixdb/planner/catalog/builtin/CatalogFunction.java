@@ -28,6 +28,13 @@ public enum CatalogFunction implements ScalarFunction {
   PG_GET_CONSTRAINTDEF(about(takes(ANY, BOOLEAN).requiring(1), VARCHAR)),
   /** Arguments: an index [, a column of it from 1 or 0 for all, whether it is to look nice]. */
   PG_GET_INDEXDEF(about(takes(ANY, INTEGER, BOOLEAN).requiring(1), VARCHAR)),
+  /** Arguments: an index, a column of it from 1, the name of a property. */
+  PG_INDEX_COLUMN_HAS_PROPERTY(about(takes(ANY, INTEGER, VARCHAR), BOOLEAN)),
+  PG_INDEX_HAS_PROPERTY(about(takes(ANY, VARCHAR), BOOLEAN)),
+  /** The {@code relfilenode} of a relation; NULL for one without storage. */
+  PG_RELATION_FILENODE(about(takes(ANY), BIGINT)),
+  /** The id of a sequence that the user may draw from. */
+  SEQUENCE_ID(about(takes(BIGINT), BIGINT).named("$SEQUENCE_ID").hidden()),
   PG_GET_VIEWDEF(about(takes(ANY, ANY).requiring(1), VARCHAR)),
   /** Arguments: an expression of the catalog, the table that it is about. */
   PG_GET_EXPR(about(takes(VARCHAR, ANY, BOOLEAN).requiring(2), VARCHAR)),

@@ -42,6 +42,8 @@ public enum SessionFunction implements ScalarFunction {
   SEQUENCE_IS_CALLED(takes(BIGINT).gives(BOOLEAN).varying(Stability.ROW).hidden()),
   /** The value that the session took last from any sequence. */
   LASTVAL(takes().gives(BIGINT).varying(Stability.ROW)),
+  /** NEXTVAL of a sequence whose id is computed. */
+  NEXTVAL_OF(Declaration.operator().varying(Stability.EFFECT)),
   /** Arguments: the id of a sequence, a value [, whether it counts as taken]; the value. */
   SETVAL(takes(BIGINT, BIGINT, BOOLEAN).requiring(2).gives(BIGINT).varying(Stability.EFFECT)),
   /** The id of the session that asks. */

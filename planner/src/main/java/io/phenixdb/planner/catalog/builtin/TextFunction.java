@@ -94,6 +94,8 @@ public enum TextFunction implements ScalarFunction {
   TO_NUMBER(takes(VARCHAR, VARCHAR).gives(DataType.NUMERIC)),
   /** Arguments: format with places such as %s, %2$I and %-5L, values. */
   FORMAT(takes(VARCHAR, ANY).repeating().gives(VARCHAR).nullable().seesNulls()),
+  /** Arguments: a format, an array of the texts of its values. */
+  FORMAT_ELEMENTS(Declaration.operator().nullable().seesNulls()),
   /** Arguments: a text, the length to which blanks are added; a longer one stays as it is. */
   BLANK_PADDED(operator());
 

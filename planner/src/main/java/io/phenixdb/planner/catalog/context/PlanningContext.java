@@ -219,7 +219,12 @@ public record PlanningContext(
    * definitions of a table, whose results are stored and must not depend on the session.
    */
   public boolean followsDateStyle() {
-    if (!styledDates || !dialect.isPostgres()) {
+    return styledDates && isTransientPostgres();
+  }
+
+  /** Whether an expression is of the PostgreSQL dialect, and no table stores its results. */
+  public boolean isTransientPostgres() {
+    if (!dialect.isPostgres()) {
       return false;
     }
     if (definition != null) {

@@ -147,6 +147,8 @@ final class InformationSchemaTables {
         default_collate_catalog text, default_collate_schema text, default_collate_name text
       column_domain_usage open: domain_catalog text, domain_schema text, domain_name text,
         table_catalog text, table_schema text, table_name text, column_name text
+      column_column_usage open: table_catalog text, table_schema text, table_name text,
+        column_name text, dependent_column text
       view_table_usage open: view_catalog text, view_schema text, view_name text,
         table_catalog text, table_schema text, table_name text
       view_column_usage open: view_catalog text, view_schema text, view_name text,

@@ -214,7 +214,7 @@ public enum PostgresType {
           type.equals(DataType.decimal(DataType.MAX_DECIMAL_PRECISION, 16))
               ? NO_MODIFIER
               : (type.precision() << 16 | type.scale()) + HEADER;
-      case TIME, TIMESTAMP -> type.precision() == 6 ? NO_MODIFIER : type.precision();
+      case TIME, TIMESTAMP, TIMESTAMP_TZ -> type.precision() == 6 ? NO_MODIFIER : type.precision();
       case VECTOR -> type.precision();
       case EXTENDED -> extendedModifier(type);
       case ARRAY -> modifier(java.util.Objects.requireNonNull(type.component()));

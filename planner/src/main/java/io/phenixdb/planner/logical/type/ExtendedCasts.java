@@ -42,6 +42,7 @@ final class ExtendedCasts {
               kind(ExtendedKind.MONEY),
               EXACT.and(type -> !Casts.isInteger(type)),
               CastContext.ASSIGNMENT),
+          new Row(kind(ExtendedKind.NUMERIC), kind(ExtendedKind.PG_LSN), CastContext.EXPLICIT),
           new Row(kind(ExtendedKind.HSTORE), kind(TypeKind.JSON), CastContext.EXPLICIT),
           new Row(kind(ExtendedKind.CIDR), kind(ExtendedKind.INET), CastContext.IMPLICIT),
           new Row(kind(ExtendedKind.INET), kind(ExtendedKind.CIDR), CastContext.ASSIGNMENT),

@@ -247,6 +247,15 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
    * @param names the name, perhaps behind pg_catalog
    */
   public @Nullable RelDataType named(List<String> names) {
+    if (names.size() == 2 && names.getFirst().equals(SystemTableDefinitions.INFORMATION_SCHEMA)) {
+      return switch (names.getLast()) {
+        case "cardinal_number" -> of(DataType.INTEGER, true);
+        case "character_data", "sql_identifier" -> of(DataType.VARCHAR, true);
+        case "yes_or_no" -> of(DataType.varchar(3), true);
+        case "time_stamp" -> of(PostgresType.TIMESTAMPTZ, true);
+        default -> null;
+      };
+    }
     boolean system =
         names.size() == 1
             || (names.size() == 2 && names.getFirst().equals(SystemTableDefinitions.PG_CATALOG));

@@ -30,7 +30,8 @@ final class KeptOrder {
     }
     boolean passedOn =
         switch (rel) {
-          case Project project -> wanted;
+          // A window keeps the order of its input among peers.
+          case Project project -> wanted || project.containsOver();
           case Filter filter -> wanted;
           case OptimizerBarrier barrier -> wanted;
           case Aggregate aggregate -> readsInOrder(aggregate);

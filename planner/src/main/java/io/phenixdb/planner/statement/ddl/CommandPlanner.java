@@ -255,7 +255,7 @@ public final class CommandPlanner {
         SqlIdentifier name = deallocate.name();
         yield new Command.DeallocateNamed(name == null ? null : CatalogNames.last(name));
       }
-      case NoEffect none -> DdlScope.skipped(none.title(), none.reason());
+      case NoEffect none -> new MentionedNames(scope).plan(none);
       case Checkpoint checkpoint -> new Command.Checkpoint();
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
@@ -263,7 +263,7 @@ public final class CommandPlanner {
       case MoveShard move -> SessionPlanner.moveShard(move);
       case SetDatabaseOption set -> SessionPlanner.databaseOption(set);
       case AlterNodes alter -> SessionPlanner.nodes(alter);
-      case AnalyzeTable analyze -> new Command.Analyze(scope.names().wholeTables(analyze.tables()));
+      case AnalyzeTable analyze -> new MentionedNames(scope).plan(analyze);
       case AnalyzeCompression analyze ->
           new Command.AnalyzeCompression(scope.names().table(analyze.table()));
       case CreateTier create -> new TierPlanner(scope).plan(create);

@@ -132,10 +132,14 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
   private List<Expression> overBothRows(List<SqlNode> items) {
     int width = target.columnCount();
     ViewRows view = target.view();
+    // A table may be called excluded itself, as long as no name is ambiguous.
+    boolean unread =
+        target.alias().equals(EXCLUDED)
+            && Calls.names(Trees.list(items)).stream()
+                .noneMatch(name -> name.names.contains(EXCLUDED));
+    String alias = unread ? "$" + EXCLUDED : EXCLUDED;
     SqlNode proposed =
-        view == null
-            ? StatementScope.source(target.name(), EXCLUDED)
-            : Trees.as(view.shown(), EXCLUDED);
+        view == null ? StatementScope.source(target.name(), alias) : Trees.as(view.shown(), alias);
     List<Expression> planned =
         scope
             .scalars(items, SelectBuilder.joined(target.shown(), JoinType.CROSS, proposed, null))

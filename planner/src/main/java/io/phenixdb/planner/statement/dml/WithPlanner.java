@@ -5,6 +5,7 @@ import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeStatement;
 import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.parser.dml.WithStatement;
+import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -45,8 +46,15 @@ final class WithPlanner {
   }
 
   Modification plan(WithStatement statement) {
-    for (SqlWithItem item : statement.items()) {
-      scope.addNamed(named(item));
+    List<SqlWithItem> waiting = new ArrayList<>(statement.items());
+    while (!waiting.isEmpty()) {
+      SqlWithItem next =
+          waiting.stream()
+              .filter(item -> !readsAnother(item, waiting))
+              .findFirst()
+              .orElse(waiting.getFirst());
+      waiting.remove(next);
+      scope.addNamed(named(next));
     }
     SqlNode body = statement.body();
     Modification last = ModificationPlanner.plan(body, scope);
@@ -61,6 +69,15 @@ final class WithPlanner {
     }
     Query query = scope.query(body);
     return all(query.plan(), query.columns(), Set.of());
+  }
+
+  /** With RECURSIVE, an item also sees those after it. */
+  private static boolean readsAnother(SqlWithItem item, List<SqlWithItem> others) {
+    return item.recursive.booleanValue()
+        && RelationNames.in(item.query).stream()
+            .anyMatch(name ->
+                !name.names.equals(item.name.names)
+                    && others.stream().anyMatch(other -> other.name.names.equals(name.names)));
   }
 
   private Modification all(PhysicalPlan last, List<ResultColumn> columns, Set<String> counted) {

@@ -21,6 +21,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
@@ -37,8 +38,8 @@ final class ResultColumns {
   private static final String NEXTVAL = "nextval(";
 
   /**
-   * What an array of large integers is taken for when it was computed from pg_type and no table of
-   * users.
+   * What an array of large integers is taken for when it was computed from pg_type or pg_proc and
+   * no table of users.
    */
   private static final Origin OBJECT_IDS =
       new Origin(SystemTableDefinitions.PG_CATALOG, "pg_class", "oid");
@@ -140,7 +141,8 @@ final class ResultColumns {
                 leaf instanceof PhysicalPlan.SegmentScan || leaf instanceof PhysicalPlan.IndexScan)
         && leaves.stream()
             .anyMatch(leaf ->
-                leaf instanceof PhysicalPlan.SystemScan scan && scan.table().equals("pg_type"));
+                leaf instanceof PhysicalPlan.SystemScan scan
+                    && Set.of("pg_type", "pg_proc").contains(scan.table()));
   }
 
   private static Stream<PhysicalPlan> leaves(PhysicalPlan plan) {

@@ -399,7 +399,8 @@ public record DataType(
       case CHAR, VARCHAR, VARBINARY ->
           precision == UNBOUNDED ? kind.name() : kind + "(" + precision + ")";
       case TIME, TIMESTAMP -> precision == 6 ? kind.name() : kind + "(" + precision + ")";
-      case TIMESTAMP_TZ -> "TIMESTAMP WITH TIME ZONE";
+      case TIMESTAMP_TZ ->
+          "TIMESTAMP" + (precision == 6 ? "" : "(" + precision + ")") + " WITH TIME ZONE";
       case INTERVAL_MONTH -> "INTERVAL YEAR TO MONTH";
       case INTERVAL_MICROS -> "INTERVAL DAY TO SECOND";
       case VECTOR ->

@@ -13,7 +13,10 @@ public final class TsQueries {
 
   /** Minus signs, then a phrase, which may lack its closing quote, or a word. */
   private static final Pattern WEB_TERM =
-      Pattern.compile("(-[-\\s]*+)?(?:\"([^\"]*+)\"?|([^\"" + SEPARATORS + "]++))");
+      Pattern.compile(
+          "(-[-\\s]*+)?(?:\"([^\"]*+)\"?|([oO][rR](?![-_\\p{L}\\p{N}])|[^\""
+              + SEPARATORS
+              + "]++))");
 
   private static final Pattern XML_ENTITY =
       Pattern.compile("&(?:[A-Za-z_:][\\w:.-]*+|#\\d++|#[xX]\\p{XDigit}++);");

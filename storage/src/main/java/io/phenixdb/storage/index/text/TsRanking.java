@@ -144,7 +144,9 @@ public record TsRanking(List<Double> weights, int normalization, Runnable cancel
   private static List<Occurrence> occurrences(TsQuery query, WordList words) {
     Set<Occurrence> all =
         new TreeSet<>(
-            Comparator.comparingInt(Occurrence::position).thenComparing(Occurrence::word));
+            Comparator.comparingInt(Occurrence::position)
+                .thenComparing(Occurrence::weightClass, Comparator.reverseOrder())
+                .thenComparing(Occurrence::word));
     for (TsQuery.Lexeme lexeme : query.lexemes()) {
       words
           .find(lexeme.word(), lexeme.prefix())

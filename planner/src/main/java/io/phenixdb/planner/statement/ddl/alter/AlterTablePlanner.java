@@ -118,6 +118,7 @@ public record AlterTablePlanner(DdlScope scope) {
             .equals(found.name().schema())) {
       return DdlScope.changed(statement.title(), List.of());
     }
+    refuseOnly(statement, found);
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetTier setTier) {
         if (statement.actions().size() > 1) {
@@ -154,6 +155,41 @@ public record AlterTablePlanner(DdlScope scope) {
       var unused = scope.names().filledByUsers(statement.table());
     }
     return alone(found, statement);
+  }
+
+  /**
+   * Refuses ONLY where the partitions would change too. pg_dump writes it for keys and defaults.
+   */
+  private void refuseOnly(AlterTable statement, TableDefinition table) {
+    if (!(statement.table() instanceof OnlyName)
+        || table.partitioning() == null
+        || table.partitioning().partitions().isEmpty()
+        || !scope.context().dialect().isPostgres()) {
+      return;
+    }
+    for (SqlNode action : statement.actions()) {
+      boolean inherited =
+          switch (action) {
+            case AddColumn _, DropColumn _, RenameColumn _, SetColumnType _ -> true;
+            case SetColumnNotNull set ->
+                set.notNull()
+                    == table.columns().get(CatalogNames.column(table, set.column())).nullable();
+            case AddConstraint add ->
+                add.constraint().constraintKind() == TableConstraint.Kind.CHECK
+                    || add.constraint().reference() != null;
+            case DropConstraint drop ->
+                table.checks().stream()
+                    .anyMatch(check -> check.name().equals(CatalogNames.last(drop.constraint())));
+            default -> false;
+          };
+      if (inherited) {
+        throw StatementErrors.at(
+            action,
+            SqlState.INVALID_TABLE_DEFINITION,
+            "this change of " + table.name() + " must apply to its partitions too",
+            "remove ONLY");
+      }
+    }
   }
 
   /** An action on one table, whatever it inherits and whatever inherits it. */

@@ -159,7 +159,8 @@ record ColumnTypePlanner(DdlScope scope) {
     }
     boolean integer =
         Set.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT).contains(type.kind());
-    if ((column.identity() != IdentityKind.NONE && !integer) || column.isGenerated()) {
+    if ((column.identity() != IdentityKind.NONE && !integer)
+        || (column.isGenerated() && set.using() != null)) {
       throw StatementErrors.unsupported(
           set,
           "column \"%s\" is an identity or generated: its values cannot be converted"
@@ -180,7 +181,7 @@ record ColumnTypePlanner(DdlScope scope) {
       }
     }
     alteration.converted.add(ordinal, column);
-    SqlNode value = Trees.name(column.name());
+    SqlNode value = column.isGenerated() ? Trees.defaultValue() : Trees.name(column.name());
     SqlNode using = set.using();
     if (using != null) {
       value = Calls.unqualified(using, draft.name.name());

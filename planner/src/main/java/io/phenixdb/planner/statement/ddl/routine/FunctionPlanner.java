@@ -92,7 +92,7 @@ public final class FunctionPlanner {
             id,
             name,
             clauses.parameters().stream().map(RoutineNames::parameter).toList(),
-            clauses.result(),
+            result(clauses),
             clauses.columns().stream().map(RoutineNames::parameter).toList(),
             clauses.rows(),
             clauses.procedural()
@@ -110,6 +110,35 @@ public final class FunctionPlanner {
                 null,
                 isBoundOnce(clauses)));
     return changed(plain.withTypes(this::resolved), clauses.traits());
+  }
+
+  /**
+   * Output parameters decide the result. In the PostgreSQL dialect, RETURNS must not contradict
+   * them.
+   */
+  private @Nullable String result(CreateFunction.Clauses clauses) {
+    List<String> outputs =
+        clauses.parameters().stream()
+            .filter(each -> "OUT".equals(each.mode()) || "INOUT".equals(each.mode()))
+            .map(CreateFunction.Parameter::type)
+            .toList();
+    if (outputs.isEmpty()) {
+      return clauses.result();
+    }
+    String implied = outputs.size() == 1 ? outputs.getFirst() : FunctionDefinition.RECORD;
+    if (scope.context().dialect().isPostgres()
+        && clauses.result() instanceof String written
+        && !written.equalsIgnoreCase(implied)
+        && !Polymorphism.is(implied)
+        && !RoutineTypes.isRecord(written)
+        && (outputs.size() > 1
+            || types.scalar(resolved(written)).kind() != types.scalar(resolved(implied)).kind())) {
+      throw StatementErrors.at(
+          null,
+          SqlState.INVALID_FUNCTION_DEFINITION,
+          "the result type must be " + implied + " because of the OUT parameters");
+    }
+    return implied;
   }
 
   private static boolean isBoundOnce(CreateFunction.Clauses clauses) {

@@ -48,6 +48,9 @@ public final class KeyTypes {
     if (Casts.isInteger(left) && Casts.isInteger(right)) {
       return true;
     }
+    if (left.kind() == TypeKind.ENUM && left.definedId() != right.definedId()) {
+      return false;
+    }
     return (left.kind() == right.kind()
             && left.extension() == right.extension()
             && (left.scale() == right.scale() || left.extension() != null))

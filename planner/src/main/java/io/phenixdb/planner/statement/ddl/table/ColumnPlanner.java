@@ -9,6 +9,7 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -189,6 +190,14 @@ public record ColumnPlanner(DdlScope scope) {
           SqlState.DATATYPE_MISMATCH,
           "the column is " + type + " but the default is " + column.type(),
           "write a CAST");
+    }
+    if (value instanceof SqlCharStringLiteral
+        && !type.isCharacter()
+        && scope.context().dialect().isPostgres()) {
+      var _ =
+          scope
+              .queries()
+              .columns(selectOf(Trees.cast(value, type))); // Fails now rather than in each INSERT.
     }
     return text;
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ record ForeignKeyPlanner(DdlScope scope) {
           "the foreign key has " + columns.size() + " columns and refers to " + targets.size());
     }
     requireSameTypes(draft, constraint, columns, referenced, targets);
+    requireAssignable(draft, constraint, columns);
     KeyDefinition key =
         keyOf(referenced, targets)
             .orElseThrow(() ->
@@ -64,6 +66,29 @@ record ForeignKeyPlanner(DdlScope scope) {
             reference.matchFull(),
             setOnDelete(draft, constraint, ordered));
     draft.foreignKeys.add(CompanionKeys.withSortKeys(scope, draft, declared, referenced));
+  }
+
+  /** An action that sets a generated column would contradict its expression. */
+  private void requireAssignable(
+      TableDraft draft, TableConstraint constraint, List<Integer> columns) {
+    TableConstraint.Reference reference = requireNonNull(constraint.reference());
+    Set<TableConstraint.ReferentialAction> setting =
+        Set.of(
+            TableConstraint.ReferentialAction.SET_NULL,
+            TableConstraint.ReferentialAction.SET_DEFAULT);
+    boolean sets =
+        reference.onUpdate() == TableConstraint.ReferentialAction.CASCADE
+            || setting.contains(reference.onUpdate())
+            || setting.contains(reference.onDelete());
+    if (sets
+        && scope.context().dialect().isPostgres()
+        && columns.stream().anyMatch(column -> draft.columns.get(column).isGenerated())) {
+      throw StatementErrors.at(
+          constraint,
+          SqlState.SYNTAX_ERROR,
+          "the action of a foreign key cannot set a generated column",
+          "use NO ACTION or RESTRICT");
+    }
   }
 
   private static @Nullable List<Integer> setOnDelete(
