@@ -177,11 +177,6 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
   }
 
   @Override
-  public boolean allProceduresAreCallable() {
-    return false;
-  }
-
-  @Override
   public boolean supportsSchemasInProcedureCalls() {
     return true;
   }
@@ -213,6 +208,16 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
 
   @Override
   public boolean supportsSchemasInPrivilegeDefinitions() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsSelectForUpdate() {
+    return true;
+  }
+
+  @Override
+  public boolean supportsDifferentTableCorrelationNames() {
     return false;
   }
 

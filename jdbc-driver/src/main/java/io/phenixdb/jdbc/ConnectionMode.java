@@ -78,6 +78,12 @@ record ConnectionMode(
     return types == ReportedTypes.POSTGRESQL;
   }
 
+  SQLException closedStatement() {
+    return isPostgres()
+        ? SqlErrors.of("55000", "the statement is closed")
+        : SqlErrors.closed("statement");
+  }
+
   /** The fetch size that is reported after one was set; 0 stands for the default. */
   int fetchSize(int rows) throws SQLException {
     if (rows < 0) {

@@ -67,6 +67,7 @@ public final class PhenixConnection extends AvaticaConnection {
   private final @Nullable TimeZone timeZone;
   private final ReportedProduct product;
   private final ConnectionMode mode;
+  final PostgresExtensions extensions = new PostgresExtensions(this);
   final MemoryArray.Results results =
       (columns, rows) -> ScrollableResultSet.over(this, columns, rows);
   private @Nullable ConnectionConfig config;
@@ -562,7 +563,12 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public <T> T unwrap(Class<T> wanted) throws SQLException {
-    return Wrapping.unwrap(this, wanted);
+    return extensions.offers(wanted) ? extensions.as(wanted) : Wrapping.unwrap(this, wanted);
+  }
+
+  @Override
+  public boolean isWrapperFor(Class<?> wanted) {
+    return wanted.isInstance(this) || extensions.offers(wanted);
   }
 
   /** Opens the connection in its database: called once by the driver. */

@@ -4,6 +4,7 @@ import io.phenixdb.jdbc.metadata.DefaultSchema;
 import io.phenixdb.jdbc.metadata.EmptyMetadata;
 import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.PgCatalogQueries;
+import io.phenixdb.jdbc.metadata.PostgresRelations;
 import io.phenixdb.jdbc.metadata.RoutineCatalog;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.jdbc.metadata.TypeCatalog;
@@ -78,6 +79,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return new TypeCatalog(catalog(), pgCatalog(), connection.reportedTypes());
   }
 
+  private PostgresRelations relations() throws SQLException {
+    return new PostgresRelations(catalog(), pgCatalog());
+  }
+
   private RoutineCatalog routines() throws SQLException {
     return new RoutineCatalog(catalog(), pgCatalog(), types());
   }
@@ -90,6 +95,19 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
   @Override
   public int getDefaultTransactionIsolation() {
     return connection.initialIsolation();
+  }
+
+  @Override
+  public boolean allProceduresAreCallable() {
+    return connection.mode().isPostgres();
+  }
+
+  /** PostgreSQL's driver gives the setting {@code max_index_keys}. */
+  @Override
+  public int getMaxColumnsInIndex() throws SQLException {
+    return connection.mode().isPostgres()
+        ? Integer.parseInt(String.valueOf(connection.query("SHOW max_index_keys").get(0)[0]))
+        : super.getMaxColumnsInIndex();
   }
 
   @Override
@@ -119,7 +137,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
 
   @Override
   public ResultSet getTableTypes() throws SQLException {
-    return show(catalog().tableTypes());
+    return show(
+        connection.mode().isPostgres() ? PostgresRelations.tableTypes() : catalog().tableTypes());
   }
 
   @Override
@@ -130,7 +149,13 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       String @Nullable [] types)
       throws SQLException {
     return show(
-        schemas().matching(schema, stored -> catalog().tables(inCatalog, stored, table, types)));
+        schemas()
+            .matching(
+                schema,
+                stored ->
+                    connection.mode().isPostgres()
+                        ? relations().tables(inCatalog, stored, pattern(table), types)
+                        : catalog().tables(inCatalog, stored, table, types)));
   }
 
   @Override
@@ -141,7 +166,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String column)
       throws SQLException {
     return show(
-        schemas().matching(schema, stored -> types().columns(inCatalog, stored, table, column)));
+        schemas()
+            .matching(
+                schema,
+                stored -> types().columns(inCatalog, stored, pattern(table), pattern(column))));
   }
 
   @Override
@@ -210,7 +238,13 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       boolean approximate)
       throws SQLException {
     return show(
-        schemas().named(schema, stored -> catalog().indexes(inCatalog, stored, table, unique)));
+        schemas()
+            .named(
+                schema,
+                stored ->
+                    connection.mode().isPostgres()
+                        ? relations().indexes(inCatalog, stored, table, unique)
+                        : catalog().indexes(inCatalog, stored, table, unique)));
   }
 
   @Override
@@ -222,7 +256,9 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       boolean nullable)
       throws SQLException {
     return show(
-        schemas().named(schema, stored -> catalog().bestRowIdentifier(inCatalog, stored, table)));
+        schemas()
+            .named(
+                schema, stored -> catalog().bestRowIdentifier(types(), inCatalog, stored, table)));
   }
 
   @Override
@@ -237,8 +273,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return show(
         schemas()
             .matching(
-                pattern(schema),
-                stored -> routines().functions(inCatalog, stored, pattern(function))));
+                schema, stored -> routines().functions(inCatalog, stored, pattern(function))));
   }
 
   /** For PostgreSQL's driver an empty pattern matches everything. */
@@ -252,9 +287,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       throws SQLException {
     return show(
         schemas()
-            .matching(
-                pattern(schema),
-                stored -> routines().procedures(inCatalog, stored, pattern(object))));
+            .matching(schema, stored -> routines().procedures(inCatalog, stored, pattern(object))));
   }
 
   @Override
@@ -267,7 +300,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return show(
         schemas()
             .matching(
-                schema, stored -> routines().procedureColumns(inCatalog, stored, object, part)));
+                schema,
+                stored ->
+                    routines()
+                        .procedureColumns(inCatalog, stored, pattern(object), pattern(part))));
   }
 
   @Override
@@ -280,7 +316,9 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return show(
         schemas()
             .matching(
-                schema, stored -> routines().functionColumns(inCatalog, stored, object, part)));
+                schema,
+                stored ->
+                    routines().functionColumns(inCatalog, stored, pattern(object), pattern(part))));
   }
 
   @Override
@@ -352,6 +390,10 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       @Nullable String name,
       int @Nullable [] types)
       throws SQLException {
+    if (name != null && name.contains(".")) { // A qualified name replaces the schema.
+      String[] parts = name.split("\\.", -1);
+      return getUDTs(null, parts[parts.length - 2], parts[parts.length - 1], types);
+    }
     return show(
         schemas().matching(schema, stored -> types().userTypes(inCatalog, stored, name, types)));
   }

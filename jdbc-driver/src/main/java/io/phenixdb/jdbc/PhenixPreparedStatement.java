@@ -230,7 +230,7 @@ final class PhenixPreparedStatement extends BindingStatement
   @Override
   protected void checkOpen() throws SQLException {
     if (closed) {
-      throw SqlErrors.closed("statement");
+      throw owner.mode().closedStatement();
     }
   }
 

@@ -115,6 +115,10 @@ class PhenixResultSet extends ReadingResultSet {
     if (exact == Types.REF_CURSOR) {
       return RefCursors.fetch(connection, accessor.getString());
     }
+    Class<?> registered = connection.extensions.dataType(columns.columns.get(index - 1).type.name);
+    if (registered != null) {
+      return super.getObject(index, registered);
+    }
     int reported = connection.reportedTypes().jdbcType(exact);
     if (reported == exact) {
       return accessor.getObject();

@@ -173,7 +173,7 @@ final class PhenixStatement extends AvaticaStatement
   @Override
   protected void checkOpen() throws SQLException {
     if (closed) {
-      throw SqlErrors.closed("statement");
+      throw owner.mode().closedStatement();
     }
   }
 

@@ -42,15 +42,22 @@ public final class DefaultSchema {
             == 1;
   }
 
+  /** For PostgreSQL's driver an empty schema matches all. */
+  private @Nullable String orAny(@Nullable String schema) {
+    return alwaysPublic && "".equals(schema) ? null : schema;
+  }
+
   /** Answers a call that takes the name of a schema. */
-  public MetadataTable named(@Nullable String schema, Lookup lookup) throws SQLException {
+  public MetadataTable named(@Nullable String given, Lookup lookup) throws SQLException {
+    String schema = orAny(given);
     return applies(schema)
         ? renamed(lookup.in(PUBLIC.equals(schema) ? MAIN : schema))
         : lookup.in(schema);
   }
 
   /** Answers a call that takes a pattern, and whose second column is the schema. */
-  public MetadataTable matching(@Nullable String schema, Lookup lookup) throws SQLException {
+  public MetadataTable matching(@Nullable String given, Lookup lookup) throws SQLException {
+    String schema = orAny(given);
     NamePattern pattern = NamePattern.of(schema);
     if (!alwaysPublic || pattern.only() != null) {
       return named(schema, lookup);

@@ -6,13 +6,16 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Metadata about functions and procedures, from {@code pg_proc}. An instance serves one call. */
 public final class RoutineCatalog {
   private static final long VOID_OID = 2278;
+  private static final long RECORD_OID = 2249;
   private static final ResultColumns PROCEDURES =
       MetadataTable.columns(
           "PROCEDURE_CAT PROCEDURE_SCHEM PROCEDURE_NAME RESERVED1 RESERVED2 RESERVED3 REMARKS"
@@ -33,7 +36,8 @@ public final class RoutineCatalog {
   private final TypeCatalog types;
 
   /**
-   * A parameter. Its mode is a letter of {@code proargmodes}, or {@code r} for the return value.
+   * A parameter. Its mode is a letter of {@code proargmodes}, {@code r} for the return value, or
+   * {@code c} for a field of it.
    */
   private record Parameter(String name, char mode, long type, int position) {}
 
@@ -86,7 +90,7 @@ public final class RoutineCatalog {
     return routines;
   }
 
-  private static List<Parameter> parameters(@Nullable Object[] row) throws SQLException {
+  private List<Parameter> parameters(@Nullable Object[] row) throws SQLException {
     String oids = Objects.toString(row[6], "");
     Object[] modes = elements(row[7]);
     Object[] names = elements(row[8]);
@@ -102,7 +106,8 @@ public final class RoutineCatalog {
     }
     long result = TypeCatalog.number(row[5]);
     if (result != VOID_OID
-        && parameters.stream().allMatch(each -> each.mode() == 'i' || each.mode() == 'v')) {
+        && (parameters.stream().allMatch(each -> each.mode() == 'i' || each.mode() == 'v')
+            || (types.arePostgres() && result != RECORD_OID))) {
       parameters.add(0, new Parameter("returnValue", 'r', result, 0));
     }
     return parameters;
@@ -127,7 +132,9 @@ public final class RoutineCatalog {
             null,
             null,
             routine.comment(),
-            DatabaseMetaData.procedureNoResult,
+            types.arePostgres()
+                ? DatabaseMetaData.procedureReturnsResult
+                : DatabaseMetaData.procedureNoResult,
             routine.specificName()
           });
     }
@@ -163,7 +170,7 @@ public final class RoutineCatalog {
       @Nullable String name,
       @Nullable String column)
       throws SQLException {
-    return columns(routines(true, inCatalog, schema, name), NamePattern.of(column), true);
+    return columns(described(true, inCatalog, schema, name), NamePattern.of(column), true);
   }
 
   /** {@code getFunctionColumns}. */
@@ -173,7 +180,22 @@ public final class RoutineCatalog {
       @Nullable String name,
       @Nullable String column)
       throws SQLException {
-    return columns(routines(false, inCatalog, schema, name), NamePattern.of(column), false);
+    return columns(described(false, inCatalog, schema, name), NamePattern.of(column), false);
+  }
+
+  /** PostgreSQL's driver describes the columns of both kinds of routines in either call. */
+  private List<Routine> described(
+      boolean procedures,
+      @Nullable String inCatalog,
+      @Nullable String schema,
+      @Nullable String name)
+      throws SQLException {
+    List<Routine> routines = routines(procedures, inCatalog, schema, name);
+    if (types.arePostgres()) {
+      routines.addAll(routines(!procedures, inCatalog, schema, name));
+      routines.sort(Comparator.comparing(Routine::schema).thenComparing(Routine::name));
+    }
+    return routines;
   }
 
   private MetadataTable columns(List<Routine> routines, NamePattern names, boolean procedures)
@@ -182,7 +204,7 @@ public final class RoutineCatalog {
     int width = columns.types().size();
     List<@Nullable Object[]> rows = new ArrayList<>();
     for (Routine routine : routines) {
-      for (Parameter parameter : routine.parameters()) {
+      for (Parameter parameter : withResultColumns(routine)) {
         if (names.matches(parameter.name())) {
           TypeCatalog.Described type = types.describe(parameter.type(), -1);
           @Nullable Object[] row =
@@ -213,13 +235,35 @@ public final class RoutineCatalog {
     return new MetadataTable(columns, rows);
   }
 
+  /** A composite result is described by its fields, after the parameters. */
+  private List<Parameter> withResultColumns(Routine routine) throws SQLException {
+    List<Parameter> all = new ArrayList<>(routine.parameters());
+    Map<String, Long> fields =
+        !all.isEmpty() && all.get(0).mode() == 'r' ? types.fields(all.get(0).type()) : Map.of();
+    if (!fields.isEmpty()) {
+      all.remove(0);
+    }
+    int before = all.size();
+    fields.forEach(
+        (name, type) -> all.add(new Parameter(name, 'c', type, all.size() - before + 1)));
+    return all;
+  }
+
   private static int columnType(char mode, boolean procedure) {
     return switch (mode) {
       case 'o' ->
           procedure ? DatabaseMetaData.procedureColumnOut : DatabaseMetaData.functionColumnOut;
       case 'b' -> DatabaseMetaData.functionColumnInOut;
-      case 't' -> DatabaseMetaData.functionColumnResult;
-      case 'r' -> DatabaseMetaData.functionReturn;
+      case 'c' ->
+          procedure
+              ? DatabaseMetaData.procedureColumnResult
+              : DatabaseMetaData.functionColumnResult;
+      case 't' ->
+          procedure
+              ? DatabaseMetaData.procedureColumnReturn
+              : DatabaseMetaData.functionColumnResult;
+      case 'r' ->
+          procedure ? DatabaseMetaData.procedureColumnReturn : DatabaseMetaData.functionReturn;
       default -> DatabaseMetaData.functionColumnIn;
     };
   }

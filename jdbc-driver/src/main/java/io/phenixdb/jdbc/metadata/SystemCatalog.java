@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.metadata;
 
 import io.phenixdb.jdbc.value.ReportedTypes;
+import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,9 +19,17 @@ import org.jspecify.annotations.Nullable;
  * except for patterns with escapes. Confined to the connection's thread.
  */
 public final class SystemCatalog {
+  static final ResultColumns TABLES =
+      MetadataTable.columns(
+          "TABLE_CAT TABLE_SCHEM TABLE_NAME TABLE_TYPE REMARKS TYPE_CAT TYPE_SCHEM TYPE_NAME"
+              + " SELF_REFERENCING_COL_NAME REF_GENERATION");
   private static final String KEY_COLUMNS =
       "PKTABLE_CAT PKTABLE_SCHEM PKTABLE_NAME PKCOLUMN_NAME FKTABLE_CAT FKTABLE_SCHEM FKTABLE_NAME"
           + " FKCOLUMN_NAME KEY_SEQ:h UPDATE_RULE:h DELETE_RULE:h FK_NAME PK_NAME DEFERRABILITY:h";
+
+  /** Only {@code getColumns} uses these names. */
+  private static final Map<String, String> SERIAL_TYPES =
+      Map.of("smallserial", "int2", "serial", "int4", "bigserial", "int8");
 
   private final Queries queries;
   private final String catalog;
@@ -145,11 +154,7 @@ public final class SystemCatalog {
         }
       }
     }
-    return new MetadataTable(
-        MetadataTable.columns(
-            "TABLE_CAT TABLE_SCHEM TABLE_NAME TABLE_TYPE REMARKS TYPE_CAT TYPE_SCHEM TYPE_NAME"
-                + " SELF_REFERENCING_COL_NAME REF_GENERATION"),
-        MetadataTable.sorted(rows, 3, 0, 1, 2));
+    return new MetadataTable(TABLES, MetadataTable.sorted(rows, 3, 0, 1, 2));
   }
 
   private static String normalizedType(String type) {
@@ -329,19 +334,23 @@ public final class SystemCatalog {
 
   /** {@code getBestRowIdentifier}: the columns of the primary key, or of a key without NULL. */
   public MetadataTable bestRowIdentifier(
-      @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
+      TypeCatalog described,
+      @Nullable String inCatalog,
+      @Nullable String schema,
+      @Nullable String table)
       throws SQLException {
     Set<String> keyColumns = identifyingColumns(inCatalog, schema, table);
     List<@Nullable Object[]> rows = new ArrayList<>();
     if (!keyColumns.isEmpty()) {
-      for (Object[] row : columns(inCatalog, escaped(schema), escaped(table), null).rows()) {
+      for (Object[] row :
+          described.columns(inCatalog, escaped(schema), escaped(table), null).rows()) {
         if (keyColumns.contains(String.valueOf(row[3]))) {
           rows.add(
               new @Nullable Object[] {
                 DatabaseMetaData.bestRowSession,
                 row[3],
                 row[4],
-                row[5],
+                SERIAL_TYPES.getOrDefault(String.valueOf(row[5]), String.valueOf(row[5])),
                 row[6],
                 null,
                 row[8],
@@ -413,10 +422,12 @@ public final class SystemCatalog {
   List<@Nullable Object[]> grants(@Nullable String inCatalog) throws SQLException {
     return otherCatalog(inCatalog)
         ? List.of()
-        : queries.rows(
-            "SELECT schema_name, object_name, grantor, grantee, privilege,"
-                + " CASE WHEN is_grantable THEN 'YES' ELSE 'NO' END FROM sys.privileges"
-                + " WHERE object_type IN ('TABLE', 'VIEW')");
+        : types == ReportedTypes.POSTGRESQL
+            ? new PostgresRelations(this, queries).grants()
+            : queries.rows(
+                "SELECT schema_name, object_name, grantor, grantee, privilege,"
+                    + " CASE WHEN is_grantable THEN 'YES' ELSE 'NO' END FROM sys.privileges"
+                    + " WHERE object_type IN ('TABLE', 'VIEW')");
   }
 
   /** {@code getTypeInfo}. */

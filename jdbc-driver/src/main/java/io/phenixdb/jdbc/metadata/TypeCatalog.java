@@ -11,6 +11,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class TypeCatalog {
       for (@Nullable Object[] row :
           queries.rows(
               "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, t.oid,"
-                  + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END"
+                  + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END, typnotnull"
                   + " FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace")) {
         types.put(number(row[5]), row);
       }
@@ -87,8 +88,8 @@ public final class TypeCatalog {
       PgType own = type(oid, modifier, false);
       @Nullable Object[] row = all().get(oid);
       Object hiddenSchema = row == null ? null : row[6];
-      String name =
-          hiddenSchema == null ? own.name() : "\"%s\".\"%s\"".formatted(hiddenSchema, own.name());
+      String simple = row == null ? own.name() : String.valueOf(row[0]);
+      String name = hiddenSchema == null ? simple : "\"%s\".\"%s\"".formatted(hiddenSchema, simple);
       return new Described(own.jdbcType(), name, base.precision(), base.scale());
     }
     ColumnType standard = base.standard();
@@ -140,16 +141,18 @@ public final class TypeCatalog {
   }
 
   /**
-   * Schema, relation, name, type, modifier and position of the attributes of some relations {@code
-   * c}.
+   * Schema, relation, name, type, modifier, position, NOT NULL and default of the attributes of
+   * some relations {@code c}.
    */
   private List<@Nullable Object[]> attributesWhere(String condition) throws SQLException {
     return queries.rows(
         "SELECT "
             + DefaultSchema.STORED_NAME
-            + ", c.relname, a.attname, a.atttypid, a.atttypmod, a.attnum FROM pg_catalog.pg_class c"
+            + ", c.relname, a.attname, a.atttypid, a.atttypmod, a.attnum, a.attnotnull,"
+            + " pg_get_expr(d.adbin, d.adrelid) FROM pg_catalog.pg_class c"
             + " JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace"
-            + " JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid WHERE a.attnum > 0 AND "
+            + " JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid"
+            + " LEFT JOIN pg_catalog.pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum WHERE a.attnum > 0 AND "
             + condition);
   }
 
@@ -222,15 +225,46 @@ public final class TypeCatalog {
         long oid = number(attribute[3]);
         Described own = describe(oid, (int) number(attribute[4]));
         row[4] = own.jdbcType();
-        row[5] = "YES".equals(row[22]) ? type(oid, -1, false).serialName() : own.name();
+        boolean serial = String.valueOf(attribute[7]).contains("nextval(");
+        boolean required = Boolean.TRUE.equals(attribute[6]) || isNotNullDomain(oid);
+        row[5] = serial ? type(oid, -1, false).serialName() : own.name();
         row[6] = own.precision();
         row[8] = own.jdbcType() == Types.NUMERIC && own.precision() == 0 ? null : own.scale();
         row[9] = Set.of("bit", "varbit").contains(own.name()) ? 2 : 10;
-        row[15] = own.precision();
+        row[10] = required ? DatabaseMetaData.columnNoNulls : DatabaseMetaData.columnNullable;
+        row[12] = attribute[7];
+        row[15] =
+            own.jdbcType() == Types.VARCHAR || own.jdbcType() == Types.CHAR
+                ? own.precision()
+                : null;
+        row[17] = required ? "NO" : "YES";
         row[21] = sourceType(oid);
+        row[22] = serial ? "YES" : row[22];
       }
     }
     return columns;
+  }
+
+  private boolean isNotNullDomain(long oid) throws SQLException {
+    @Nullable Object[] row = all().get(oid);
+    return row != null && Boolean.TRUE.equals(row[7]);
+  }
+
+  boolean arePostgres() {
+    return reported == ReportedTypes.POSTGRESQL;
+  }
+
+  /**
+   * The types of the fields of a composite type by their names, in order; none for another type.
+   */
+  Map<String, Long> fields(long oid) throws SQLException {
+    Map<String, Long> fields = new LinkedHashMap<>();
+    if (type(oid, -1, false).category() == 'c') {
+      for (@Nullable Object[] row : attributesWhere("c.reltype = " + oid + " ORDER BY a.attnum")) {
+        fields.put(String.valueOf(row[2]), number(row[3]));
+      }
+    }
+    return fields;
   }
 
   /** {@code getTypeInfo}, likewise. */

@@ -44,7 +44,10 @@ final class IntegerAccessor extends ColumnAccessor {
   }
 
   @Override
-  boolean readBoolean() {
+  boolean readBoolean() throws SQLException {
+    if (type.postgres() != null && source.longValue() != 0 && source.longValue() != 1) {
+      throw PostgresAccessor.notBoolean(readText());
+    }
     return source.longValue() != 0;
   }
 

@@ -80,8 +80,14 @@ final class PostgresAccessor extends TextAccessor {
     try {
       return super.readBoolean();
     } catch (SQLException e) {
-      throw SqlErrors.of("42846", "Cannot cast to boolean: \"" + readText() + "\"", e);
+      SQLException refusal = notBoolean(readText());
+      refusal.addSuppressed(e);
+      throw refusal;
     }
+  }
+
+  static SQLException notBoolean(String text) {
+    return SqlErrors.of("42846", "Cannot cast to boolean: \"" + text + "\"");
   }
 
   /** PostgreSQL's driver reads a blank text as the byte 0, though as no other number. */

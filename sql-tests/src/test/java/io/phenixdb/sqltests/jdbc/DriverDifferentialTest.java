@@ -25,17 +25,18 @@ class DriverDifferentialTest extends BothUrls {
   /** We refuse to read a date from a time of day. */
   private static final String STRICTER = "time(tz)? .* getDate.*";
 
-  private record Run(Observations behaviour, Observations values) {}
+  private record Run(Observations behaviour, Observations values, Observations metadata) {}
 
   private static Run observe(String url) throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("compatibility", "postgresql");
     properties.setProperty(
         "binaryTransfer", "false"); // pgjdbc changes some results when it switches to binary.
-    Run run = new Run(new Observations(), new Observations());
+    Run run = new Run(new Observations(), new Observations(), new Observations());
     try (Connection connection = DriverManager.getConnection(url, properties)) {
       new BehaviourProbes(connection, run.behaviour()).run();
       new ValueProbes(connection, run.values(), SEED).run();
+      new MetadataProbes(connection, run.metadata()).run();
     }
     return run;
   }
@@ -56,6 +57,7 @@ class DriverDifferentialTest extends BothUrls {
         List<String> differences = new ArrayList<>();
         compare(expected.behaviour(), actual.behaviour(), false, differences);
         compare(expected.values(), actual.values(), true, differences);
+        compare(expected.metadata(), actual.metadata(), true, differences);
         assertEquals("", String.join("\n", differences), url + " with seed " + SEED);
       }
     } finally {

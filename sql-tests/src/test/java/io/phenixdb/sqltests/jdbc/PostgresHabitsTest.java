@@ -56,7 +56,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.PGConnection;
 import org.postgresql.geometric.PGbox;
+import org.postgresql.largeobject.LargeObjectManager;
+import org.postgresql.util.PGobject;
 
 /** What programs for PostgreSQL's driver rely on, with {@code compatibility=postgresql}. */
 class PostgresHabitsTest extends BothUrls {
@@ -441,6 +444,47 @@ class PostgresHabitsTest extends BothUrls {
     }
     try (Connection reopened = compatible("jdbc:phenix:" + folder)) {
       assertEquals(List.of("(2,)"), query(reopened, "SELECT was FROM audit"));
+    }
+  }
+
+  /** A value class as an application registers it. */
+  public static final class Document extends PGobject {
+    private static final long serialVersionUID = 1;
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void theConnectionWrapsAPgConnection(String url) throws SQLException {
+    try (Connection connection = compatible(url);
+        Connection standard = connect(url)) {
+      assertFalse(standard.isWrapperFor(PGConnection.class));
+      PGConnection extensions = connection.unwrap(PGConnection.class);
+      extensions.addDataType("jsonb", Document.class);
+      ResultSet row =
+          connection.createStatement().executeQuery("SELECT '[1]'::jsonb, pg_backend_pid()");
+      assertTrue(row.next());
+      assertEquals("[1]", ((Document) row.getObject(1)).getValue());
+      assertEquals(row.getInt(2), extensions.getBackendPID());
+      LargeObjectManager largeObjects = extensions.getLargeObjectAPI();
+      assertState("0A000", largeObjects::createLO);
+      assertState("0A000", extensions::getCopyAPI);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void aParameterNamesASequence(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      run(connection, "CREATE SEQUENCE low; CREATE SEQUENCE high START 100");
+      PreparedStatement next = connection.prepareStatement("SELECT nextval(?)");
+      next.setString(1, "low");
+      assertEquals(List.of("1"), rows(next.executeQuery()));
+      next.setString(1, "high");
+      assertEquals(List.of("100"), rows(next.executeQuery()));
+      assertEquals(
+          1,
+          rows(connection.getMetaData().getTables("", "", "high", new String[] {"SEQUENCE"}))
+              .size());
     }
   }
 }
