@@ -45,7 +45,8 @@ final class TypeCodes {
     return switch (type.kind()) {
       case VECTOR -> "vector";
       case ENUM -> Objects.requireNonNull(type.enumeration()).name();
-      case TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS, ARRAY -> type.toString();
+      case TIMESTAMP_TZ -> DataType.TIMESTAMP_TZ.toString();
+      case INTERVAL_MONTH, INTERVAL_MICROS, ARRAY -> type.toString();
       case EXTENDED ->
           type.isNumeric()
               ? TypeKind.DECIMAL.name()

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record BoundKey(int side, BigDecimal number, String bytes, @Nullable BoundKey next)
     implements Comparable<BoundKey> {
   private static final Pattern CONSTANT =
-      Pattern.compile("CAST\\('(.*)' AS ([A-Z ]+)(?:\\([\\d, ]+\\))?\\)");
+      Pattern.compile("CAST\\('(.*)' AS ([A-Z ]+)(?:\\([\\d, ]+\\)(?: WITH TIME ZONE)?)?\\)");
   private static final Pattern MOMENT =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?: ([\\d:.]+)([+-][\\d:]+)?)?");
   private static final Comparator<BoundKey> ORDER =
