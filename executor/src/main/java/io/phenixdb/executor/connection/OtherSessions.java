@@ -179,4 +179,9 @@ final class OtherSessions implements SessionControl {
     transactions.onEnd(() -> snapshots.release(id));
     return id;
   }
+
+  @Override
+  public String rightsOf(String user) {
+    return environment.roles().rightsOf(user);
+  }
 }

@@ -135,4 +135,8 @@ final class SessionRole {
     preparer.actAs(name);
     onChange.run();
   }
+
+  String rightsOf(String name) {
+    return preparer.rightsOf(name, catalog.get());
+  }
 }

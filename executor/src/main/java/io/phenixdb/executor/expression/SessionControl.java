@@ -90,4 +90,11 @@ public interface SessionControl {
    * ends.
    */
   String exportSnapshot(Transaction transaction);
+
+  /**
+   * The user whose privileges a name has. A session from before the first role keeps all of them.
+   */
+  default String rightsOf(String user) {
+    return user;
+  }
 }

@@ -45,7 +45,7 @@ final class FunctionCalls implements CatalogCalls {
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
   private final String user;
-  private final boolean narrowed;
+
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
   private final StatementRows statements;
@@ -67,7 +67,7 @@ final class FunctionCalls implements CatalogCalls {
     this.followedMicros = followedMicros;
     this.engine = engine;
     this.user = context.user();
-    this.narrowed = context.sessions().isNarrowed();
+
     this.transaction = context.transaction();
     this.objects = objects;
     this.sizes = sizes;
@@ -77,7 +77,7 @@ final class FunctionCalls implements CatalogCalls {
     this.functions = new FunctionTexts(schemas, types);
     this.dialects = new DumpDialects(objects.catalog(), schemas.forDump());
     this.naming = new SessionNaming(objects, schemas);
-    this.privileges = new PrivilegeCalls(objects, names, context.user());
+    this.privileges = new PrivilegeCalls(objects, names, context.user(), context.sessions());
   }
 
   @Override
@@ -192,7 +192,7 @@ final class FunctionCalls implements CatalogCalls {
           names.relation(present(first)) instanceof Relation stored && stored.hasStorage()
               ? Long.valueOf(stored.oid())
               : null;
-      case SEQUENCE_ID -> privileges.usableSequence(present(first), narrowed);
+      case SEQUENCE_ID -> privileges.usableSequence(present(first));
       case INDEX_POSITION -> relation(first).indexPosition((Long) present(arguments[1]));
       case ACL_ENTRIES -> AccessLists.entries((List<?>) present(first), objects.principals());
       case HAS_PARAMETER_PRIVILEGE -> privileges.isSuperuser(privileges.withRole(arguments, 3)[0]);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -21,8 +22,10 @@ final class PrivilegeCalls {
   private final CatalogObjects objects;
   private final ObjectNames names;
   private final String user;
+  private final SessionControl session;
 
-  PrivilegeCalls(CatalogObjects objects, ObjectNames names, String user) {
+  PrivilegeCalls(CatalogObjects objects, ObjectNames names, String user, SessionControl session) {
+    this.session = session;
     this.objects = objects;
     this.names = names;
     this.user = user;
@@ -52,7 +55,7 @@ final class PrivilegeCalls {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
     }
-    return name;
+    return session.rightsOf(name);
   }
 
   private boolean isFounder() {
@@ -186,13 +189,13 @@ final class PrivilegeCalls {
    * The id of a sequence by its name or OID; 42501 unless the user may use it. A token's scope is
    * checked by the planner, so it needs a literal name.
    */
-  long usableSequence(Object name, boolean narrowedToken) {
+  long usableSequence(Object name) {
     if (!(names.relation(name) instanceof Relation sequence)
         || sequence.kind() != Relation.SEQUENCE) {
       throw new DatabaseException(SqlState.UNDEFINED_TABLE, "there is no sequence " + name);
     }
     String schema = sequence.name().schema();
-    if (narrowedToken
+    if (session.isNarrowed()
         || !Boolean.TRUE.equals(onRelation(user, sequence.oid(), "USAGE"))
         || !(schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
             || Boolean.TRUE.equals(onSchema(user, objects.schemaOid(schema), "USAGE")))) {
