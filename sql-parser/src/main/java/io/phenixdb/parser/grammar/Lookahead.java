@@ -251,7 +251,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   /** Returns whether LATERAL stands before a function's name here. */
   boolean lateralFunctionAhead() {
     return kind(1) == LATERAL
-        && kind(3) == LPAREN
+        && (kind(3) == LPAREN || kind(3) == DOT)
         && switch (kind(2)) {
           case UNNEST, TABLE, LPAREN -> false;
           default -> true;
