@@ -18,12 +18,25 @@ final class RequestPoller {
   /** Up to so many misses in a row are put down to the scheduler. */
   private static final int TOLERATED_MISSES = 3;
 
+  /**
+   * A longer yield has lost the core for a whole time slice, to a long statement or to background
+   * work. A blocked thread would have preempted that work when its request came.
+   */
+  private static final long STALL_NANOS = 500_000;
+
+  /** Polling then stops for this multiple of the time that was lost. */
+  private static final int STALL_BACKOFF = 1_000;
+
+  private static final long MAX_BACKOFF_NANOS = 5_000_000_000L;
+
   private final LongSupplier clock;
+  private long resumeNanos;
   private int misses;
   private int skips;
 
   RequestPoller(LongSupplier clock) {
     this.clock = clock;
+    this.resumeNanos = clock.getAsLong();
   }
 
   /** Returns once the stream has bytes, or when blocking is the better way to wait for them. */
@@ -33,13 +46,22 @@ final class RequestPoller {
       return;
     }
     long start = clock.getAsLong();
+    if (start - resumeNanos < 0) {
+      return;
+    }
+    long now;
     do {
       Thread.yield(); // The client may be waiting for this core.
+      now = clock.getAsLong();
+      if (now - start > STALL_NANOS) {
+        resumeNanos = now + Math.min(STALL_BACKOFF * (now - start), MAX_BACKOFF_NANOS);
+        return;
+      }
       if (wire.available() > 0) {
         misses = 0;
         return;
       }
-    } while (clock.getAsLong() - start < POLL_NANOS);
+    } while (now - start < POLL_NANOS);
     misses = Math.min(misses + 1, MAX_MISSES);
     skips = (1 << Math.max(0, misses - TOLERATED_MISSES)) - 1;
   }
