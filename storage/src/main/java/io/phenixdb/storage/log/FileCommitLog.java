@@ -7,6 +7,7 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,6 +33,7 @@ public final class FileCommitLog implements CommitLog {
   private final Durability durability;
   private final LogWriter writer;
   private final GroupWriter group;
+  private final Object truncation = new Object();
   private volatile long fencedBelow;
 
   /** How a log works; {@code fileBytes} is the size at which a new file begins. */
@@ -174,20 +176,26 @@ public final class FileCommitLog implements CommitLog {
 
   @Override
   public void readAfter(LogPosition position, LogConsumer consumer) {
-    group.locked(
-        () -> new LogTail(files).read(files.list(), position.index(), consumer), "read the log");
+    synchronized (truncation) {
+      group.locked(
+          () -> new LogTail(files).read(files.list(), position.index(), consumer), "read the log");
+    }
   }
 
   @Override
   public void truncateBefore(LogPosition position) {
-    group.locked(
-        () -> {
-          List<Long> firsts = List.copyOf(files.list().keySet());
-          for (int i = 0; i + 1 < firsts.size() && firsts.get(i + 1) <= position.index() + 1; i++) {
-            files.delete(firsts.get(i));
-          }
-        },
-        "delete old log files");
+    // Deleting a file can take longer than many commits, so it does not hold the writer's lock.
+    synchronized (truncation) {
+      List<Long> firsts = new ArrayList<>();
+      group.locked(() -> firsts.addAll(files.list().keySet()), "list the log files");
+      try {
+        for (int i = 0; i + 1 < firsts.size() && firsts.get(i + 1) <= position.index() + 1; i++) {
+          files.delete(firsts.get(i));
+        }
+      } catch (IOException e) {
+        throw DiskFailure.of("cannot delete old log files", e);
+      }
+    }
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class FileCommitLogTest {
   /** Files in memory that know which bytes were synced, and fail on demand. */
   private static final class RememberingFiles implements LogFiles {
     final TreeMap<Long, byte[]> content = new TreeMap<>();
+    Runnable onDelete = () -> {};
     boolean failWrites;
     boolean failSyncs;
     boolean full;
@@ -108,6 +110,7 @@ class FileCommitLogTest {
 
     @Override
     public void delete(long firstIndex) {
+      onDelete.run();
       content.remove(firstIndex);
     }
 
@@ -550,6 +553,23 @@ class FileCommitLogTest {
       assertEquals(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           ((DatabaseException) error.getCause()).state());
+    }
+  }
+
+  @Test
+  void commitsGoOnWhileAnOldFileIsDeleted() {
+    try (FileCommitLog log = open(Durability.ON)) {
+      append(log, "old");
+      log.endFile();
+      LogPosition applied = log.last();
+      files.onDelete =
+          () ->
+              CompletableFuture.runAsync(() -> append(log, "new"))
+                  .orTimeout(1, TimeUnit.MINUTES)
+                  .join();
+      log.truncateBefore(applied);
+      assertEquals(applied.index() + 1, log.last().index());
+      assertEquals(1, files.content.size());
     }
   }
 }
