@@ -177,7 +177,14 @@ record PreparedPlan(
 
   /** Whether the plan may run again: DDL carries ids of objects that are made only once. */
   boolean reusable() {
-    return !(body instanceof CommandBody command) || boundsTransaction(command.command());
+    return !(body instanceof CommandBody command)
+        || boundsTransaction(command.command())
+        || isSetting(command.command());
+  }
+
+  private static boolean isSetting(Command command) {
+    Command change = command instanceof Command.SetLocal local ? local.change() : command;
+    return change instanceof Command.SetOption || change instanceof Command.SetRole;
   }
 
   private static boolean boundsTransaction(Command command) {

@@ -117,7 +117,7 @@ final class SessionRole {
     if (!acting) {
       current = name;
     }
-    preparer.setUser(current);
+    preparer.actAs(current);
     onChange.run();
   }
 

@@ -319,7 +319,7 @@ final class StatementPreparer {
         GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false);
   }
 
-  /** Plans in the name of another user for a time; a plan that is kept knows its user. */
+  /** Plans in the name of another user. A cached plan fits only the user that it was made for. */
   void actAs(String name) {
     user = name;
   }
@@ -386,12 +386,6 @@ final class StatementPreparer {
       case PlannedStatement.Explain explain -> services.commands().columns(explain);
       case Command command -> services.commands().columns(command);
     };
-  }
-
-  /** Plans in the name of another user from now on; forgets all plans. */
-  void setUser(String name) {
-    user = name;
-    clear();
   }
 
   /** Whether queries are rewritten to run faster from now on; forgets all plans. */

@@ -1,11 +1,14 @@
 package io.phenixdb.server.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -298,5 +301,31 @@ class SessionStateTest {
       }
     }
     return values.toString();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void cachedPlansDoNotCarryPrivilegesToAnotherRole(Port port) throws SQLException {
+    connect(port);
+    run(
+        "CREATE TABLE note (id INT PRIMARY KEY)",
+        "INSERT INTO note VALUES (1), (2)",
+        "GRANT SELECT ON note TO clerk",
+        "ALTER TABLE note ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY low ON note USING (id = 1)");
+    try (PreparedStatement lookup =
+        connection.prepareStatement("SELECT id FROM note WHERE id = ?")) {
+      lookup.setInt(1, 2);
+      for (int round = 0; round < 8; round++) {
+        assertEquals("2", rows("SELECT count(*) FROM note"));
+        assertTrue(lookup.executeQuery().next());
+        run("DELETE FROM note WHERE id = 3", "BEGIN", "SET LOCAL ROLE clerk");
+        assertEquals("1", rows("SELECT count(*) FROM note"));
+        assertFalse(lookup.executeQuery().next());
+        fails("42501", "DELETE FROM note WHERE id = 3");
+        run("ROLLBACK");
+      }
+    }
+    run("DROP TABLE note");
   }
 }
