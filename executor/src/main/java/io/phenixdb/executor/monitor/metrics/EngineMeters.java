@@ -8,16 +8,12 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.operator.spill.TemporaryFolder;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.SharedLog.Progress;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.engine.report.EngineMetrics;
-import io.phenixdb.storage.engine.report.TierUsage;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
@@ -132,10 +128,11 @@ public final class EngineMeters {
         .description("Open sessions")
         .strongReference(true)
         .register(registry);
-    for (Tier tier : Tier.values()) {
-      tier(registry, engine, tier, "phenix.tier.rows", "Rows in a tier", TierUsage::rows);
-      tier(registry, engine, tier, "phenix.tier.bytes", "Bytes in a tier", TierUsage::bytes);
-    }
+    new TierMeters(() ->
+        engine.catalog().tables().values().stream()
+            .flatMap(table -> engine.tierUsage(table.id()).stream())
+            .toList())
+        .bindTo(registry);
   }
 
   /** How long commits take, in the form of StatementMetrics. */
@@ -265,30 +262,5 @@ public final class EngineMeters {
     Gauge.builder(name, engine, source -> value.applyAsDouble(source.metrics()))
         .description(description)
         .register(registry);
-  }
-
-  private static void tier(
-      MeterRegistry registry,
-      StorageEngine engine,
-      Tier tier,
-      String name,
-      String description,
-      ToDoubleFunction<TierUsage> value) {
-    Gauge.builder(name, engine, source -> sum(source, tier, value))
-        .description(description)
-        .tag("tier", tier.name().toLowerCase(Locale.ROOT))
-        .register(registry);
-  }
-
-  private static double sum(StorageEngine engine, Tier tier, ToDoubleFunction<TierUsage> value) {
-    double sum = 0;
-    for (TableDefinition table : engine.catalog().tables().values()) {
-      for (TierUsage usage : engine.tierUsage(table.id())) {
-        if (usage.tier() == tier) {
-          sum += value.applyAsDouble(usage);
-        }
-      }
-    }
-    return sum;
   }
 }
