@@ -17,6 +17,11 @@ interface RowPage {
   /** When the row begins; {@link Long#MAX_VALUE} for a row that is not there. */
   long begin(long rowId);
 
+  /** A lower bound of {@link #begin} that is known without reading a file. */
+  default long earliestBegin(long rowId) {
+    return begin(rowId);
+  }
+
   /**
    * Ends a row; false when it had an end already or is not there. Writer only.
    *

@@ -161,6 +161,13 @@ final class SegmentPage implements RowPage {
   }
 
   @Override
+  public long earliestBegin(long rowId) {
+    return block(rowId) instanceof SegmentBlock found
+        ? found.segment().minBegin(found.number())
+        : Long.MAX_VALUE;
+  }
+
+  @Override
   public boolean markEnd(long rowId, long timestamp, long oldest) {
     int position = DeltaPage.position(rowId);
     Part part = part(position);

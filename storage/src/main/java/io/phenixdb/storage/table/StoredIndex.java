@@ -192,7 +192,7 @@ public final class StoredIndex {
 
     @Override
     public boolean isDead(long rowId) {
-      return store.end(rowId) <= store.oldestSnapshot();
+      return store.keys().isDead(rowId);
     }
 
     @Override

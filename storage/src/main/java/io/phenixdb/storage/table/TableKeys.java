@@ -14,6 +14,7 @@ import io.phenixdb.storage.index.key.KeyRuns;
 import io.phenixdb.storage.index.key.OrderedIndex;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.schedule.Pacer;
+import io.phenixdb.storage.table.state.LiveSnapshots;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -49,6 +50,7 @@ public final class TableKeys {
   private final KeySpill spill;
   private final KeyEncoder encoder = new KeyEncoder();
   private volatile StoredIndex[] indexes = {};
+  private volatile LiveSnapshots snapshots = LiveSnapshots.UNKNOWN;
   private volatile @Nullable KeyColumns keyColumns;
 
   // Of the thread that calls maintain.
@@ -104,6 +106,23 @@ public final class TableKeys {
   /** An index for one transaction, whose catalog has one that the table has not. */
   public StoredIndex temporary(IndexColumns columns) {
     return new StoredIndex(columns, false, store, spill);
+  }
+
+  /** Lets the indexes drop the row versions that none of these snapshots sees. */
+  public void retainFor(LiveSnapshots live) {
+    snapshots = live;
+  }
+
+  /** Whether no snapshot sees a row version, although there may be older ones. It reads no file. */
+  boolean isDead(long rowId) {
+    RowPage page = store.contents().page(rowId);
+    if (page == null) {
+      return true;
+    }
+    long end = page.end(rowId);
+    LiveSnapshots live = snapshots;
+    return end <= store.oldestSnapshot()
+        || (end <= live.allFrom() && !live.see(page.earliestBegin(rowId), end));
   }
 
   /** All indexes. */

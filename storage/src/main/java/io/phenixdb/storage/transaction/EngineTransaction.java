@@ -407,11 +407,14 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public void releaseSnapshot() {
-    if (isolation.hasStatementSnapshots()
-        && writes.position() == 0
-        && locks.unwritten().isEmpty()) {
+    if (writes.position() > 0 || !locks.unwritten().isEmpty()) {
+      return;
+    }
+    if (isolation.hasStatementSnapshots()) {
       privateIndexes.close();
       pin.suspend();
+    } else if (!branch && snapshot.timestamp() == pin.snapshot()) {
+      pin.narrow();
     }
   }
 

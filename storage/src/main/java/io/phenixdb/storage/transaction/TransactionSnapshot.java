@@ -189,6 +189,8 @@ final class TransactionSnapshot {
       if (renews) {
         renew();
       }
+    } else if (pin.isNarrow()) {
+      pin.widen(() -> transaction.system().state().published().timestamp());
     }
   }
 

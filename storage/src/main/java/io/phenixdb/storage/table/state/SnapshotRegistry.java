@@ -4,7 +4,9 @@ import io.phenixdb.storage.runtime.schedule.Activity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -52,6 +54,9 @@ public final class SnapshotRegistry {
     private volatile boolean local;
     private volatile boolean suspended;
 
+    /** Its transaction reads at no timestamp between its snapshot and this one. */
+    private volatile long skipsUntil;
+
     private Pin(long sequence) {
       this.sequence = sequence;
       this.protectsFrom = sequence;
@@ -65,6 +70,22 @@ public final class SnapshotRegistry {
     /** Protects nothing until {@link SnapshotRegistry#resume}. */
     public void suspend() {
       suspended = true;
+    }
+
+    /** Tells that nothing newer than the snapshot is read until {@link #widen}. */
+    public void narrow() {
+      skipsUntil = Long.MAX_VALUE;
+    }
+
+    /** Whether {@link #narrow} is in effect. */
+    public boolean isNarrow() {
+      return skipsUntil == Long.MAX_VALUE;
+    }
+
+    /** Lets it read the newest rows again, as the checks of a write do. */
+    public void widen(LongSupplier published) {
+      skipsUntil = 0; // It must count before the timestamp is read.
+      skipsUntil = published.getAsLong();
     }
 
     /** Whether it protects nothing. */
@@ -168,6 +189,21 @@ public final class SnapshotRegistry {
   /** As {@link #oldest}, without the snapshots of other nodes and those of {@link #pinLocally}. */
   public long oldestPinned(long newest) {
     return oldest(pin -> pin.local ? newest : pin.snapshot, newest);
+  }
+
+  /** The snapshots that may be read, given the newest timestamp from before this call. */
+  public LiveSnapshots live(long newest) {
+    NavigableSet<Long> snapshots = new TreeSet<>();
+    long allFrom =
+        oldest(
+            pin -> {
+              long skipsUntil = pin.skipsUntil;
+              long snapshot = pin.snapshot;
+              snapshots.add(snapshot);
+              return Math.max(snapshot, skipsUntil);
+            },
+            Math.min(newest, horizon));
+    return new LiveSnapshots(allFrom, snapshots.headSet(allFrom, false));
   }
 
   private long oldest(ToLongFunction<Pin> snapshot, long newest) {
