@@ -23,6 +23,7 @@ import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
 import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.LiveSnapshots;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
@@ -30,15 +31,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,7 @@ final class Checkpointer {
 
   private long generation;
   private Map<Long, Described> described = new HashMap<>();
-  private Set<FileName> listed = new HashSet<>();
+  private final ListedFiles listed;
 
   /** What a checkpoint notes in its first step. */
   record Header(
@@ -108,13 +108,6 @@ final class Checkpointer {
 
   /** How a segment stands in the manifest, and its end marks by then. */
   private record Described(SegmentFiles files, long endCount) {}
-
-  private record FileName(Tier tier, String name) {
-    /** HOT and WARM segments are in one store, and move between the two without a new file. */
-    FileName {
-      tier = tier == Tier.HOT ? Tier.WARM : tier;
-    }
-  }
 
   Checkpointer(
       @Nullable DatabaseDirectory directory,
@@ -154,17 +147,14 @@ final class Checkpointer {
       for (SegmentFiles files : table.segments()) {
         // Its end marks by now are not counted: the next manifest writes them again.
         described.put(files.id(), new Described(files, files.ends() == null ? 0 : -1));
-        list(files, listed);
       }
     }
-    opened.indexes().forEach(index -> listed.add(new FileName(Tier.WARM, index.file())));
+    this.listed = new ListedFiles(depot, state.snapshots(), opened);
   }
 
-  private static void list(SegmentFiles files, Set<FileName> names) {
-    names.add(new FileName(files.tier(), files.file()));
-    if (files.ends() != null) {
-      names.add(new FileName(Tier.WARM, files.ends()));
-    }
+  /** The files of the newest manifest. */
+  ListedFiles files() {
+    return listed;
   }
 
   /**
@@ -361,7 +351,9 @@ final class Checkpointer {
 
   /** Sorts and merges the keys of all tables. It does not wait for a checkpoint. */
   void maintainKeys() {
+    LiveSnapshots live = state.snapshots().live(state.published().timestamp());
     for (TableStore store : state.tables()) {
+      store.keys().retainFor(live);
       SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
       try {
         store.keys().maintain(this::betweenApplies, transactions.pacer());
@@ -369,6 +361,11 @@ final class Checkpointer {
         state.snapshots().unpin(pin);
       }
     }
+  }
+
+  /** Leaves most of the processors and the disk to transactions, unless they need the memory. */
+  private <T> T paced(Supplier<T> work) {
+    return BulkWork.callCached(transactions.pacer(), () -> !state.hotBudget().isNearlyFull(), work);
   }
 
   private void betweenApplies(Runnable action) {
@@ -395,7 +392,7 @@ final class Checkpointer {
     int time = Stragglers.timeOf(table, header.catalog());
     while (rowIds.length > 0) {
       for (long[] alike : Stragglers.apart(store, table, time, rowIds)) {
-        added.addAll(rewrite.write(alike, target));
+        added.addAll(paced(() -> rewrite.write(alike, target)));
       }
       rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, oldest, segmentRows);
     }
@@ -470,7 +467,7 @@ final class Checkpointer {
       journal.forceFed();
     }
     store.columns().beginRewrite();
-    List<Segment> added = copy.apply(oldest);
+    List<Segment> added = paced(() -> copy.apply(oldest));
     swap(store, replaced, 0, added);
 
     publish();
@@ -497,7 +494,7 @@ final class Checkpointer {
       log.sync();
     }
     Map<Long, Described> nowDescribed = new HashMap<>();
-    Set<FileName> nowListed = new HashSet<>();
+
     List<TableFiles> tables = new ArrayList<>();
     for (TableStore store : state.tables()) {
       TableDefinition table = header.catalog().table(store.tableId());
@@ -509,23 +506,17 @@ final class Checkpointer {
         Described now = describe(segment);
         segments.add(now.files());
         nowDescribed.put(segment.id(), now);
-        list(now.files(), nowListed);
       }
       tables.add(
           new TableFiles(
               store.tableId(), store.frozenBelow(), segments, store.columns().pending(table)));
     }
-    indexes.forEach(index -> nowListed.add(new FileName(Tier.WARM, index.file())));
+
     if (directory != null) {
       write(tables, indexes);
     }
-    Set<FileName> released = new HashSet<>(listed);
-    released.removeAll(nowListed);
-    for (FileName file : released) {
-      state.snapshots().whenUnpinned(() -> depot.store(file.tier()).delete(file.name()));
-    }
     described = nowDescribed;
-    listed = nowListed;
+    listed.replace(tables, indexes);
     state.snapshots().runDeferred();
   }
 

@@ -42,13 +42,19 @@ record CopiedRows(long[] rowIds, long[] begins, ColumnVector[] columns, @Nullabl
    */
   static CopiedRows readBlock(
       TableStore store, ColumnSelection all, long[] rowIds, int from, int to) {
+    return readBlock(store, all, rowIds, from, to, Batch.TARGET_BYTES);
+  }
+
+  /** The same with a lower limit for rows that have long values. */
+  static CopiedRows readBlock(
+      TableStore store, ColumnSelection all, long[] rowIds, int from, int to, int maxBytes) {
     int end = all.fitsInBatch(to - from) ? to : from;
     // A few rows at a time, because measuring a COLD row fetches its block.
-    for (long bytes = 0; end < to && bytes <= Batch.TARGET_BYTES; ) {
+    for (long bytes = 0; end < to && bytes <= maxBytes; ) {
       long[] next = Arrays.copyOfRange(rowIds, end, Math.min(to, end + 1 + (end - from)));
       for (int size : LocatedRows.of(store, next).sizes(all)) {
         bytes += size;
-        end += bytes <= Batch.TARGET_BYTES || end == from ? 1 : 0;
+        end += bytes <= maxBytes || end == from ? 1 : 0;
       }
     }
     return read(store, all, Arrays.copyOfRange(rowIds, from, end));

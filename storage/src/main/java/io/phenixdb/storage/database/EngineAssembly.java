@@ -127,7 +127,7 @@ final class EngineAssembly {
                     opened.depot().places(),
                     directory,
                     opened.encryption(),
-                    state,
+                    transactions.pacer(),
                     sequencer,
                     opened.log(),
                     checkpointer,

@@ -19,8 +19,8 @@ import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
-import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.table.state.SnapshotRegistry;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.tier.remote.RemotePlaces;
@@ -32,9 +32,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Backs up a database while it is used: a checkpoint, whose files are then kept by a pinned
- * snapshot and whose log is held back while they are copied; then the log up to now. Writers wait
- * only for the checkpoint's first step. Thread-safe.
+ * Backs up a database while it is used: a checkpoint, whose files and log are kept while they are
+ * copied; then the log up to now. Writers wait only for the checkpoint's first step. Thread-safe.
  */
 final class OnlineBackup {
   private final StorageOptions options;
@@ -42,7 +41,7 @@ final class OnlineBackup {
   private final @Nullable RemotePlaces places;
   private final @Nullable DatabaseDirectory directory;
   private final Encryption encryption;
-  private final DatabaseState state;
+  private final Pacer pacer;
   private final CommitSequencer sequencer;
   private final CommitLog log;
   private final Checkpointer checkpointer;
@@ -57,7 +56,7 @@ final class OnlineBackup {
       @Nullable RemotePlaces places,
       @Nullable DatabaseDirectory directory,
       Encryption encryption,
-      DatabaseState state,
+      Pacer pacer,
       CommitSequencer sequencer,
       CommitLog log,
       Checkpointer checkpointer,
@@ -67,7 +66,7 @@ final class OnlineBackup {
     this.places = places;
     this.directory = directory;
     this.encryption = encryption;
-    this.state = state;
+    this.pacer = pacer;
     this.sequencer = sequencer;
     this.log = log;
     this.checkpointer = checkpointer;
@@ -152,31 +151,31 @@ final class OnlineBackup {
     Disk disk = encryption.over(to.stored());
     Path cold = options.coldDirectory();
     Manifest manifest;
-    SnapshotRegistry.Pin pin;
+    ListedFiles.Hold files;
     // From before the checkpoint on: an earlier backup may lack what it would let go of.
     try (LogRetention.Hold hold = retention.holdAfter(LogPosition.START)) {
       synchronized (checkpointer) {
         checkpointer.checkpoint();
         manifest = ManifestFile.read(source.disk(), source.path());
-        pin = state.snapshots().pin(() -> state.published().timestamp());
+        files = checkpointer.files().hold();
       }
-      try {
-        return BackupWriter.write(
-            disk,
-            folder,
-            new BackupSource(
-                manifest.withIndexes(file -> isIntact(source, file)),
-                source.path(),
-                cold == null ? source.path().resolve("cold") : cold,
-                name -> places != null && places.isRemote(name) ? places : null,
-                retention.folders(),
-                to.end(),
-                to.keys(),
-                to.mode()),
-            progress);
-      } finally {
-        state.snapshots().unpin(pin);
-        state.snapshots().runDeferred();
+      try (files) {
+        return BulkWork.call(
+            pacer,
+            () ->
+                BackupWriter.write(
+                    disk,
+                    folder,
+                    new BackupSource(
+                        manifest.withIndexes(file -> isIntact(source, file)),
+                        source.path(),
+                        cold == null ? source.path().resolve("cold") : cold,
+                        name -> places != null && places.isRemote(name) ? places : null,
+                        retention.folders(),
+                        to.end(),
+                        to.keys(),
+                        to.mode()),
+                    progress));
       }
     }
   }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
@@ -18,6 +19,11 @@ import java.util.List;
  * at a time.
  */
 final class SegmentRewrite {
+  /**
+   * A lookup decompresses a whole COLD block. Smaller ones would take too much heap for metadata.
+   */
+  private static final int COLD_BLOCK_BYTES = Math.max(480 << 10, Batch.TARGET_BYTES / 20);
+
   private final SegmentStores depot;
   private final TableStore store;
   private final TableDefinition table;
@@ -52,16 +58,16 @@ final class SegmentRewrite {
       throws IOException {
     TableDefinition written = store.columns().toWrite(table);
     ColumnSelection all = ColumnSelection.all(written);
-    long kept = placement.tier() == Tier.HOT && !BulkWork.isCurrent() ? depot.keptBytes() : 0;
+    long kept = placement.tier() == Tier.HOT && !BulkWork.bypassesCache() ? depot.keptBytes() : 0;
     int end = Math.min(rowIds.length, start + segmentRows);
+    int blockBytes = placement.tier() == Tier.COLD ? COLD_BLOCK_BYTES : Batch.TARGET_BYTES;
     int from = start;
     try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept)) {
       while (from < end && !draft.isFull()) {
         CopiedRows block =
-            CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end));
+            CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end), blockBytes);
         draft.add(block);
         from += block.size();
-        BulkWork.pace();
       }
       segments.add(draft.finish());
     }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /** Moves rows between tiers by rewriting the segments that hold them. */
 final class TierMover {
@@ -77,7 +78,7 @@ final class TierMover {
       List<Segment> batch = new ArrayList<>();
       long batchRows = 0;
       for (Segment segment : store.segments()) {
-        if (!segment.place().equals(target) && holdsAny(store, segment, rowIds)) {
+        if (!segment.place().equals(target) && holdsAny(segment, rowIds)) {
           batch.add(segment);
           batchRows += segment.rows();
         }
@@ -115,7 +116,7 @@ final class TierMover {
         ? List.of()
         : store.segments().stream()
             .filter(segment -> segment.tier() != Tier.COLD && segment.tier() != target)
-            .filter(segment -> holdsOnly(store, segment, rowIds))
+            .filter(segment -> holdsAny(segment, rowIds) && holdsOnly(store, segment, rowIds))
             .toList();
   }
 
@@ -124,13 +125,12 @@ final class TierMover {
     return standing.length > 0 && Arrays.stream(standing).allMatch(rowIds::accepts);
   }
 
-  private static boolean holdsAny(TableStore store, Segment segment, RowIdSet rowIds) {
-    for (long rowId : store.segmentRowIds(segment, 0)) {
-      if (rowIds.accepts(rowId)) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean holdsAny(Segment segment, RowIdSet rowIds) {
+    return IntStream.range(0, segment.blockCount())
+        .filter(block -> rowIds.mayIntersect(segment.firstRowId(block), segment.lastRowId(block)))
+        .anyMatch(block ->
+            Arrays.stream(segment.rowIds(block), 0, segment.blockRows(block))
+                .anyMatch(rowIds::accepts));
   }
 
   private long moveBatch(

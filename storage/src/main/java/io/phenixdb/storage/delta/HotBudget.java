@@ -212,6 +212,13 @@ public final class HotBudget {
         || (keys.get() > 0 && keys.get() + moreKeyBytes > keyLimitBytes());
   }
 
+  /** Whether writers wait for a freeze, or soon will. */
+  public boolean isNearlyFull() {
+    return freezable.get() > (limitBytes / DELTA_SHARE + limitBytes / FULL_DELTA_SHARE) / 2
+        || keys.get() > keyLimitBytes()
+        || isPressed();
+  }
+
   /** Whether delta and keys take so much more memory than after a freeze that one is due. */
   public boolean isFilling() {
     return freezable.get() > limitBytes / DELTA_SHARE

@@ -23,6 +23,7 @@ import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,14 +32,17 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -487,5 +491,34 @@ class BackupTest {
     assertEquals(SqlState.DATA_CORRUPTED, error.state(), message);
     assertTrue(message.contains(String.valueOf(file.getFileName())), message);
     assertTrue(message.contains("offset") || message.contains("at character"), message);
+  }
+
+  private List<String> segmentFiles() {
+    return new FolderObjectStore(new LocalDisk(), at("db"), false)
+        .list().stream().filter(name -> name.endsWith(".seg")).toList();
+  }
+
+  @Test
+  void aRunningBackupKeepsItsOwnFilesButNeitherLaterOnesNorDeadRows() {
+    try (StorageEngine engine = filled(at("db"), null)) {
+      engine.checkpoint();
+      Set<String> copied = Set.copyOf(segmentFiles());
+      Set<String> kept = new HashSet<>();
+      engine.backup(
+          at("backup"),
+          (_, _) -> {
+            if (kept.isEmpty()) {
+              moveSome(engine, Tier.COLD, 0);
+              IntStream.range(0, 3000).forEach(key -> delete(engine, key));
+              // Each round compacts one segment of each tier.
+              IntStream.range(0, 8).forEach(_ -> engine.checkpoint());
+              kept.addAll(segmentFiles());
+            }
+          });
+      assertEquals(copied, kept);
+      assertEquals(List.of(), segmentFiles());
+    }
+    restore(at("backup"), at("restored"), null);
+    assertEquals(Map.of(), content(at("restored")));
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.tier.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +67,7 @@ final class FileCopy {
   }
 
   private void advance(long bytes) {
+    BulkWork.pace();
     doneBytes += bytes;
     progress.advanced(doneBytes, Math.max(totalBytes, doneBytes));
   }

@@ -161,6 +161,18 @@ public final class RowIdSet implements RowFilter {
     return words != null && (words[word(rowId)] & 1L << rowId) != 0;
   }
 
+  /** False if no id lies between two positive ones, both included. It looks at pages alone. */
+  public boolean mayIntersect(long first, long last) {
+    for (long page = first >>> PAGE_BITS;
+        page <= last >>> PAGE_BITS && page < pages.length;
+        page++) {
+      if (pages[(int) page] != null) {
+        return true;
+      }
+    }
+    return !others.isEmpty();
+  }
+
   /** The ids that another set has too. */
   public RowIdSet intersection(RowIdSet other) {
     RowIdSet both = new RowIdSet();

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.runtime.file;
 
+import io.phenixdb.storage.runtime.schedule.BulkWork;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -191,8 +192,15 @@ public final class LocalDisk implements Disk {
   }
 
   private static final class LocalFile implements DiskFile {
+    /** A commit's sync queues behind that of another file, so bulk work syncs so much at a time. */
+    private static final int SYNC_BYTES = 1 << 20;
+
     private final RandomAccessFile file;
     private final AsynchronousFileChannel syncs;
+    private long bytesUntilSync = SYNC_BYTES;
+
+    /** The operating system reports a failed sync only once. */
+    private @Nullable IOException syncFailure;
 
     LocalFile(RandomAccessFile file, AsynchronousFileChannel syncs) {
       this.file = file;
@@ -202,12 +210,31 @@ public final class LocalDisk implements Disk {
     @Override
     public void write(long offsetBytes, byte[] bytes, int start, int count) throws IOException {
       file.seek(offsetBytes);
-      file.write(bytes, start, count);
+      for (int done = 0; done < count; ) {
+        int step = (int) Math.min(count - done, bytesUntilSync);
+        file.write(bytes, start + done, step);
+        done += step;
+        bytesUntilSync -= step;
+        if (bytesUntilSync == 0) {
+          bytesUntilSync = SYNC_BYTES;
+          if (BulkWork.shouldSync()) {
+            force();
+          }
+        }
+      }
     }
 
     @Override
     public void force() throws IOException {
-      syncs.force(false);
+      if (syncFailure != null) {
+        throw new IOException(syncFailure.getMessage(), syncFailure);
+      }
+      try {
+        syncs.force(false);
+      } catch (IOException e) {
+        syncFailure = e;
+        throw e;
+      }
     }
 
     @Override

@@ -254,7 +254,7 @@ public final class BlockCache {
             before != null
                 && before.inRing
                 && passedBytes - before.evictedAt < limit / PROBATION_SHARE;
-        if (BulkWork.isCurrent() && !reread) {
+        if (BulkWork.bypassesCache() && !reread) {
           entry.inRing = true;
           ring.add(entry);
           ringBytes += entry.bytes;

@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.codec.BlockCodec;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.runtime.file.NewFile;
+import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.segment.SegmentFooter.Block;
 import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.table.segment.SegmentFooter.SegmentColumn;
@@ -76,6 +77,7 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   private BlockPart part(ColumnVector column) throws IOException {
+    BulkWork.pace();
     byte[] bytes = BlockCodec.encode(column, heavy);
     CRC32C crc = new CRC32C();
     crc.update(bytes);

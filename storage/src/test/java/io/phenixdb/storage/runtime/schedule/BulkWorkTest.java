@@ -1,16 +1,20 @@
 package io.phenixdb.storage.runtime.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
 /** The pauses of bulk work, on a simulated clock. */
 class BulkWorkTest {
   private long now;
+  private long waited;
   private long commits;
 
   private Pacer pacer(int processors) {
-    return new Pacer(processors, () -> commits, () -> now, nanos -> now += nanos);
+    return new Pacer(
+        processors, () -> commits, () -> now, () -> now - waited, nanos -> now += nanos);
   }
 
   /** The time that 100 slices of work take, in slices. */
@@ -46,9 +50,36 @@ class BulkWorkTest {
   void overlappingWorkDividesTheShare() {
     Pacer pacer = pacer(4);
     now = 10;
-    pacer.pauseAfter(0);
+    pacer.pauseAfter(0, 10);
     assertEquals(10, now);
-    pacer.pauseAfter(0);
+    pacer.pauseAfter(0, 10);
     assertEquals(20, now);
+  }
+
+  @Test
+  void waitingForACoreOrTheDiskIsNotCharged() {
+    BulkWork.run(
+        pacer(1),
+        () -> true,
+        () -> {
+          now += 4 * BulkWork.SLICE_NANOS;
+          waited += 3 * BulkWork.SLICE_NANOS;
+          commits++;
+          BulkWork.pace();
+        });
+    assertEquals(4 * BulkWork.SLICE_NANOS, now);
+  }
+
+  @Test
+  void syncsInStepsOnlyBesideCommits() {
+    BulkWork.run(
+        pacer(1),
+        () -> true,
+        () -> {
+          assertFalse(BulkWork.shouldSync());
+          commits++;
+          assertTrue(BulkWork.shouldSync());
+          assertFalse(BulkWork.shouldSync());
+        });
   }
 }

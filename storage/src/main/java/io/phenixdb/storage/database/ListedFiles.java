@@ -1,0 +1,100 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.log.manifest.Manifest;
+import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
+import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
+import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The files that the manifest lists. A file that it no longer lists is deleted once no snapshot can
+ * read it and no backup has to copy it. Thread-safe.
+ */
+final class ListedFiles {
+  private final SegmentStores stores;
+  private final SnapshotRegistry snapshots;
+  private final List<Hold> holds = new ArrayList<>();
+  private Set<FileName> listed;
+
+  private record FileName(Tier tier, String name) {
+    /** HOT and WARM segments are in one store, and move between the two without a new file. */
+    FileName {
+      tier = tier == Tier.HOT ? Tier.WARM : tier;
+    }
+  }
+
+  /** Keeps the files of one manifest, but neither later files nor row versions. */
+  final class Hold implements AutoCloseable {
+    private final Set<FileName> files = listed;
+    private final List<FileName> postponed = new ArrayList<>();
+
+    private Hold() {}
+
+    @Override
+    public void close() {
+      synchronized (ListedFiles.this) {
+        holds.remove(this);
+      }
+      postponed.forEach(ListedFiles.this::delete);
+    }
+  }
+
+  ListedFiles(SegmentStores stores, SnapshotRegistry snapshots, Manifest opened) {
+    this.stores = stores;
+    this.snapshots = snapshots;
+    this.listed = names(opened.tables(), opened.indexes());
+  }
+
+  private static Set<FileName> names(List<TableFiles> tables, List<IndexFile> indexes) {
+    Set<FileName> names = new HashSet<>();
+    for (TableFiles table : tables) {
+      for (SegmentFiles files : table.segments()) {
+        names.add(new FileName(files.tier(), files.file()));
+        if (files.ends() != null) {
+          names.add(new FileName(Tier.WARM, files.ends()));
+        }
+      }
+    }
+    indexes.forEach(index -> names.add(new FileName(Tier.WARM, index.file())));
+    return names;
+  }
+
+  /** Keeps the files that are listed now until the caller closes the hold. */
+  synchronized Hold hold() {
+    Hold hold = new Hold();
+    holds.add(hold);
+    return hold;
+  }
+
+  /** Takes the contents of a new manifest. */
+  synchronized void replace(List<TableFiles> tables, List<IndexFile> indexes) {
+    Set<FileName> before = listed;
+    listed = names(tables, indexes);
+    for (FileName file : before) {
+      if (!listed.contains(file)) {
+        snapshots.whenUnpinned(() -> delete(file));
+      }
+    }
+  }
+
+  private void delete(FileName file) {
+    if (!postpone(file)) {
+      stores.store(file.tier()).delete(file.name());
+    }
+  }
+
+  private synchronized boolean postpone(FileName file) {
+    for (Hold hold : holds) {
+      if (hold.files.contains(file)) {
+        hold.postponed.add(file);
+        return true;
+      }
+    }
+    return false;
+  }
+}
