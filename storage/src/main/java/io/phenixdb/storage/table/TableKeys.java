@@ -14,7 +14,6 @@ import io.phenixdb.storage.index.key.KeyRuns;
 import io.phenixdb.storage.index.key.OrderedIndex;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.schedule.Pacer;
-import io.phenixdb.storage.table.state.LiveSnapshots;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

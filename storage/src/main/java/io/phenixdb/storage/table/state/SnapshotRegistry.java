@@ -1,6 +1,7 @@
 package io.phenixdb.storage.table.state;
 
 import io.phenixdb.storage.runtime.schedule.Activity;
+import io.phenixdb.storage.table.LiveSnapshots;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.phenixdb.storage.table.state;
+package io.phenixdb.storage.table;
 
 import java.util.Collections;
 import java.util.NavigableSet;
