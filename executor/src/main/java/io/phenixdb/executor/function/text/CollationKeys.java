@@ -25,10 +25,16 @@ public final class CollationKeys {
   private final RawCollationKey key = new RawCollationKey();
   private final byte[] keyOfEmptyText;
 
+  /** Consecutive rows often have the same text, such as a default. */
+  private String lastText = "";
+
+  private byte[] lastKey;
+
   private CollationKeys(String locale) {
     // A frozen collator locks for each call.
     this.collator = COLLATORS.get(locale).cloneAsThawed();
     this.keyOfEmptyText = sortKey("");
+    this.lastKey = keyOfEmptyText;
   }
 
   /** The computation of a function. */
@@ -71,7 +77,11 @@ public final class CollationKeys {
   /** A deterministic collation breaks ties by the bytes. The empty text must have an empty key. */
   private byte[] value(String text, boolean deterministic) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-    byte[] order = sortKey(text);
+    if (!text.equals(lastText)) {
+      lastKey = sortKey(text);
+      lastText = text;
+    }
+    byte[] order = lastKey;
     if (text.isEmpty() || (!deterministic && Arrays.equals(order, keyOfEmptyText))) {
       return ExtendedValues.of(new byte[0], utf8);
     }
