@@ -106,9 +106,11 @@
       Without that compiler the code cache has 48 MB, and a long run would flush it again and again.
     -->
     <phenix.test.jit.simple>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</phenix.test.jit.simple>
+    <!-- As in the launcher: less inlining halves the work of the optimizing compiler. -->
+    <phenix.test.jit.optimizing>-XX:InlineSmallCode=700 -XX:FreqInlineSize=120 -XX:CompileCommand=quiet -XX:CompileCommand=inline,io.phenixdb.storage.kernel.Simd*::*</phenix.test.jit.optimizing>
     <phenix.test.jit>${phenix.test.jit.simple}</phenix.test.jit>
     <!-- For modules whose long tests compute much, or have to run the SIMD kernels. -->
-    <phenix.test.jit.computing></phenix.test.jit.computing>
+    <phenix.test.jit.computing>${phenix.test.jit.optimizing}</phenix.test.jit.computing>
     <phenix.test.pages></phenix.test.pages>
   </properties>
 

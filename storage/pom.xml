@@ -12,7 +12,7 @@
     <!-- Its tests keep one core busy and share no ports or folders: two JVMs run them. -->
     <forkCount>2</forkCount>
     <!-- The Vector API needs the optimizing compiler. -->
-    <phenix.test.jit></phenix.test.jit>
+    <phenix.test.jit>${phenix.test.jit.optimizing}</phenix.test.jit>
   </properties>
   <dependencies>
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>

@@ -33,7 +33,8 @@ record ServerProcess(Process process, String url) implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-Xmx" + heap);
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (flag.matches("--(add-|enable-native|sun-misc).*|-Dchronicle.*")) {
+      if (flag.matches(
+          "--(add-|enable-native|sun-misc).*|-Dchronicle.*|-XX:(Tiered|ReservedCodeCache).*")) {
         command.add(flag);
       }
     }
