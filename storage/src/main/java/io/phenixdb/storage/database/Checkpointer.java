@@ -251,7 +251,7 @@ final class Checkpointer {
 
   /** The chunks so far are made final by this very call. */
   private Cut cut() {
-    return sequencer.quiesced(() -> {
+    return sequencer.atRecoveryPoint(() -> {
       Map<Long, Long> boundaries = new HashMap<>();
       for (TableStore store : state.tables()) {
         boundaries.put(store.tableId(), store.alignRowIds());
@@ -319,7 +319,7 @@ final class Checkpointer {
       state.tables().stream()
           .sorted(
               Comparator.comparingLong((TableStore store) -> store.keys().memoryBytes()).reversed())
-          .forEach(store -> store.keys().spill(this::betweenApplies));
+          .forEach(store -> store.keys().spill(sequencer::runBetweenApplies));
     }
     state.hotBudget().frozen();
     publish();
@@ -356,7 +356,7 @@ final class Checkpointer {
       store.keys().retainFor(live);
       SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
       try {
-        store.keys().maintain(this::betweenApplies, transactions.pacer());
+        store.keys().maintain(sequencer::runBetweenApplies, transactions.pacer());
       } finally {
         state.snapshots().unpin(pin);
       }
@@ -366,13 +366,6 @@ final class Checkpointer {
   /** Leaves most of the processors and the disk to transactions, unless they need the memory. */
   private <T> T paced(Supplier<T> work) {
     return BulkWork.callCached(transactions.pacer(), () -> !state.hotBudget().isNearlyFull(), work);
-  }
-
-  private void betweenApplies(Runnable action) {
-    sequencer.betweenApplies(() -> {
-      action.run();
-      return 0;
-    });
   }
 
   private void freeze(TableStore store, TableDefinition table, long boundary, long oldest) {
@@ -420,7 +413,7 @@ final class Checkpointer {
 
   private void swap(
       TableStore store, List<Segment> replaced, long frozenBelow, List<Segment> added) {
-    betweenApplies(store.prepareSwap(replaced, frozenBelow, added));
+    sequencer.runBetweenApplies(store.prepareSwap(replaced, frozenBelow, added));
     replaced.forEach(segment -> state.snapshots().whenUnpinned(segment::release));
   }
 

@@ -17,6 +17,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.CommitParts;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.json.JsonText;
@@ -73,6 +74,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private final @Nullable AccessRecorder recorder;
   private final LogCursor cursor;
   private final CommitParts parts;
+  private final EarlyRows early;
 
   /** Commits up to here may predate this feed, so that no pin has kept their removed rows. */
   private final long recoveredTimestamp;
@@ -121,6 +123,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.recorder = options.accesses() ? new AccessRecorder(clock) : null;
     this.cursor = new LogCursor(place.encryption().disk(), place.log(), start.applied().index());
     this.parts = new CommitParts(state.scratchFiles());
+    this.early = options.changes() ? EarlyRows.keptIn(state.scratchFiles()) : EarlyRows.skipped();
     this.recoveredTimestamp = state.published().timestamp();
     this.catalog = start.catalog();
     this.fedIndex = start.applied().index();
@@ -287,7 +290,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       complete = false;
     }
     boolean last = content.type() == LogRecordType.COMMIT;
-    if (!last && content.type() != LogRecordType.PART) {
+    if (early.accept(frame.position(), content)
+        || (!last && content.type() != LogRecordType.PART)) {
+      parts.clear();
       return -1;
     }
     if (!complete) {
@@ -301,8 +306,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       return -1;
     }
     if (options.changes() || parts.changeCatalog()) {
-      commit(frame.position().index(), parts.effects(catalog), to);
+      commit(frame.position().index(), parts.effects(catalog, early), to);
     }
+    early.release(frame.position(), content);
     parts.clear();
     complete = false;
     return content.commitTimestamp();
@@ -399,6 +405,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
     to.force();
     caughtUp = position.index();
+    early.releaseBefore(position);
   }
 
   /** Forces what has been fed. It cannot be fed again once compaction has dropped its rows. */

@@ -17,7 +17,6 @@ import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -278,13 +277,12 @@ final class KeyFiles implements SavedKeys {
 
   private RunFile write(MappedRun run, Disk to) throws IOException {
     String name = Long.toHexString(nextNumber++) + ENDING;
-    MemorySegment content = run.content();
+
     CRC32C crc = new CRC32C();
     byte[] chunk = new byte[CHUNK_BYTES];
     try (DiskFile out = to.create(folder.resolve(name))) {
-      for (long from = 0; from < content.byteSize(); from += CHUNK_BYTES) {
-        int length = (int) Math.min(CHUNK_BYTES, content.byteSize() - from);
-        MemorySegment.copy(content, ValueLayout.JAVA_BYTE, from, chunk, 0, length);
+      for (long from = 0; from < run.fileBytes(); from += CHUNK_BYTES) {
+        int length = run.copyTo(chunk, from);
         crc.update(chunk, 0, length);
         out.write(from, chunk, 0, length);
         if ((from + length) % ScratchFiles.SYNC_BYTES == 0) {
@@ -292,7 +290,7 @@ final class KeyFiles implements SavedKeys {
         }
       }
     }
-    return new RunFile(name, run.entries(), content.byteSize(), crc.getValue());
+    return new RunFile(name, run.entries(), run.fileBytes(), crc.getValue());
   }
 
   /** Deletes files that the list does not name. Who has one mapped keeps its content. */

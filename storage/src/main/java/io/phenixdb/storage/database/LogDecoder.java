@@ -10,6 +10,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.log.effects.CommitParts;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.EffectsCodec;
 import io.phenixdb.storage.log.effects.RowBoundaries;
 import io.phenixdb.storage.log.effects.SharedPlace;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class LogDecoder implements CommitLog.LogConsumer {
   private final Target target;
   private final CommitParts parts;
+  private final EarlyRows early;
   private CatalogVersion catalog;
   private SharedPlace begun = SharedPlace.NONE;
   private SharedPlace place = SharedPlace.NONE;
@@ -49,6 +51,7 @@ final class LogDecoder implements CommitLog.LogConsumer {
   LogDecoder(CatalogVersion catalog, @Nullable ScratchFiles files, Target target) {
     this.catalog = catalog;
     this.parts = new CommitParts(files);
+    this.early = EarlyRows.keptIn(files);
     this.target = target;
   }
 
@@ -74,11 +77,16 @@ final class LogDecoder implements CommitLog.LogConsumer {
     if (!parts.belongs(position, content)) {
       parts.clear();
     }
+    if (early.accept(position, content)) {
+      parts.clear();
+      return;
+    }
     switch (content.type()) {
       case PART -> parts.add(position, content);
       case COMMIT -> {
         parts.add(position, content);
-        CommitEffects effects = parts.effects(catalog);
+        CommitEffects effects = parts.effects(catalog, early);
+        early.release(position, content);
         parts.clear();
         for (CatalogChange change : effects.catalogChanges()) {
           catalog = catalog.apply(change, effects.catalogVersion());

@@ -11,7 +11,10 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyIndex;
 import io.phenixdb.storage.index.key.KeyRuns;
+import io.phenixdb.storage.index.key.MappedRun;
 import io.phenixdb.storage.index.key.OrderedIndex;
+import io.phenixdb.storage.log.effects.InsertedRows;
+import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.schedule.Pacer;
 import java.util.ArrayList;
@@ -337,16 +340,44 @@ public final class TableKeys {
   }
 
   /**
+   * Does the long part of {@link #store} for a future commit, while other commits go on. The caller
+   * holds a snapshot.
+   *
+   * @param draft the effects of that commit, with provisional row ids
+   * @param keys the unique keys whose values are final
+   * @param betweenApplies runs an action of the writer
+   */
+  public PresortedKeys presort(
+      TableEffects draft, List<IndexColumns> keys, Consumer<Runnable> betweenApplies) {
+    if (!goToFiles(draft.insertedCount())) {
+      return PresortedKeys.NONE;
+    }
+    PresortedKeys sorted = PresortedKeys.of(draft.inserted(), keys, spill);
+    for (StoredIndex index : indexes) {
+      if (index.index().isHashed()) {
+        spill.moveToFiles(index.index(), store.settledBelow());
+        sweep(index, betweenApplies);
+      }
+    }
+    return sorted;
+  }
+
+  /**
    * Puts the unique keys of all rows so far into files. Writer only.
    *
-   * @param first the first row that is not in the hash tables; if the disk is full, it and the
-   *     later rows are hashed after all, because their commit can no longer be refused
+   * @param added the newest rows, which are not in the hash tables; if the disk is full, they are
+   *     hashed after all, because their commit can no longer be refused
    */
-  void store(long first) {
+  void store(List<InsertedRows> added, PresortedKeys sorted) {
+    long first = added.getFirst().rowId(0);
     for (StoredIndex index : indexes) {
       if (index.index().isHashed()) {
         try {
-          spill.moveToFiles(index.index(), store.appliedBelow());
+          if (sorted.find(index.columns(), added) instanceof MappedRun run) {
+            index.index().ordered().append(run, first, store.appliedBelow());
+          } else {
+            spill.moveToFiles(index.index(), store.appliedBelow());
+          }
           sweep(index, Runnable::run);
         } catch (DatabaseException e) {
           LOGGER.warn("keys of table {} stay in memory: {}", store.tableId(), e.getMessage());

@@ -276,7 +276,7 @@ public final class TableStore {
    *
    * @param oldest no snapshot is older than this one, now or later
    */
-  public void apply(long timestamp, TableEffects effects, long oldest) {
+  public void apply(long timestamp, TableEffects effects, PresortedKeys sorted, long oldest) {
     raiseOldestSnapshot(oldest);
     if (liveRows == 0) {
       emptiedAt = Long.MAX_VALUE;
@@ -304,7 +304,7 @@ public final class TableStore {
       }
     }
     if (!keysInMemory) {
-      keys.store(effects.inserted().getFirst().rowId(0));
+      keys.store(effects.inserted(), sorted);
     }
     settledBelow = appliedBelow;
     lastCommitTimestamp = timestamp;

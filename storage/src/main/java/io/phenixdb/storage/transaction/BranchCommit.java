@@ -99,7 +99,7 @@ public final class BranchCommit {
   /** Appends the branch to the log, after an intent if other shards take part. */
   public Appended append(long timestamp, @Nullable LogRecord intent) {
     sequencer.timestamps().startAbove(timestamp);
-    CommitSequencer.Staged staged = sequencer.stage(local, timestamp);
+    CommitSequencer.Staged staged = sequencer.stage(local, timestamp, BulkCommit.NONE);
     branch.setEffects(staged.effects());
     InFlight flight =
         sequencer.track(

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *       durable applies them for everybody. A committer sleeps once, until his commit is applied.
  * </ol>
  *
- * <p>Lock order: sequencer, then apply.
+ * <p>Lock order: early rows, sequencer, apply.
  */
 public final class CommitSequencer {
   private static final int MAX_ENCODING_BYTES = 1 << 16;
@@ -54,6 +54,10 @@ public final class CommitSequencer {
   private final CommitLog log;
   private final TimestampSource timestamps;
   private final SchemaKeys schemaKeys;
+
+  /** Held by the one commit that has early rows in the log. */
+  private final ReentrantLock earlyRowsLock = new ReentrantLock(true);
+
   private final ReentrantLock sequencerLock = new ReentrantLock();
   private final ReentrantLock applyLock = new ReentrantLock();
   private final Queue<InFlight> inFlight = new ConcurrentLinkedQueue<>();
@@ -99,15 +103,13 @@ public final class CommitSequencer {
    */
   long commit(EngineTransaction transaction, CommitWait wait) {
     long start = System.nanoTime();
-    prepare(transaction, wait);
+    BulkCommit bulk = prepare(transaction, wait);
     Runnable afterwards = prepareOwnKeys(transaction.writeSet());
     InFlight flight;
     try {
-      sequencerLock.lock();
-      try {
-        flight = propose(transaction);
-      } finally {
-        sequencerLock.unlock();
+      try (bulk) {
+        logRows(bulk);
+        flight = propose(transaction, bulk);
       }
       await(flight, wait);
     } catch (DatabaseException e) {
@@ -155,7 +157,7 @@ public final class CommitSequencer {
   }
 
   /** Does the long work of a commit before it takes the sequencer's lock. */
-  void prepare(EngineTransaction transaction, CommitWait wait) {
+  BulkCommit prepare(EngineTransaction transaction, CommitWait wait) {
     WriteSet writes = transaction.writeSet();
     if (writes.hasCatalogChanges()) {
       transaction.definitions().catchUp(wait);
@@ -165,6 +167,17 @@ public final class CommitSequencer {
         validator.prepareLarge(transaction, own);
       }
     }
+    // A node of an earlier release may read a shared log.
+    return log.isShared() || !log.keepsRecords()
+        ? BulkCommit.NONE
+        : BulkCommit.of(transaction, state, this::runBetweenApplies);
+  }
+
+  /**
+   * Logs the rows of a large commit. Until it is closed, the caller must not wait for a checkpoint.
+   */
+  void logRows(BulkCommit bulk) {
+    bulk.logRows(log, earlyRowsLock);
   }
 
   /** The commits of a cluster's shard that wait for this sequencer. */
@@ -177,15 +190,21 @@ public final class CommitSequencer {
     return lockRules;
   }
 
-  private InFlight propose(EngineTransaction transaction) {
-    validator().validate(transaction);
-    transaction.system().requireUnsharded();
-    Staged staged =
-        stage(
-            transaction,
-            nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())));
-    Durability durability = transaction.durability();
-    return track(staged, enqueue(staged, null, durability), durability, false);
+  private InFlight propose(EngineTransaction transaction, BulkCommit bulk) {
+    sequencerLock.lock();
+    try {
+      validator().validate(transaction);
+      transaction.system().requireUnsharded();
+      Staged staged =
+          stage(
+              transaction,
+              nextTimestamp(transaction.id(), CommitTimes.areIn(transaction.writeSet())),
+              bulk);
+      Durability durability = transaction.durability();
+      return track(staged, enqueue(staged, null, durability), durability, false);
+    } finally {
+      sequencerLock.unlock();
+    }
   }
 
   // ---- The steps of a proposal, for which the caller holds the lock ----
@@ -229,23 +248,22 @@ public final class CommitSequencer {
   record Staged(
       EngineTransaction transaction,
       CommitEffects effects,
+      BulkCommit bulk,
       @Nullable List<LogRecord> records,
       HeapRoom.Reservation room) {}
 
   /** Makes all that a validated commit needs. If it is not logged, the caller releases its room. */
-  Staged stage(EngineTransaction transaction, long timestamp) {
-    CommitEffects effects = effectsBuilder.effects(transaction, timestamp);
+  Staged stage(EngineTransaction transaction, long timestamp, BulkCommit bulk) {
+    CommitEffects effects = effectsBuilder.effects(transaction, timestamp, bulk);
     if (!effects.catalogChanges().isEmpty()) {
-      betweenApplies(() -> {
-        transaction.definitions().prepare(effects);
-        return effects;
-      });
+      runBetweenApplies(() -> transaction.definitions().prepare(effects));
     }
     List<LogRecord> records =
         !log.keepsRecords() ? List.of() : effects.isLarge() ? null : encode(effects);
     return new Staged(
         transaction,
         effects,
+        bulk,
         records,
         transaction.writeSet().isOneSmallRow()
             ? heapRoom.requireLittle()
@@ -275,10 +293,11 @@ public final class CommitSequencer {
       Durability durability,
       boolean distributed) {
     CommitEffects effects = staged.effects();
+    BulkCommit bulk = staged.bulk();
     InFlight flight =
         new InFlight(
             effects.commitTimestamp(),
-            position -> state.apply(effects),
+            position -> state.apply(effects, bulk::keys),
             durability,
             durable,
             staged.room());
@@ -480,6 +499,19 @@ public final class CommitSequencer {
     }
   }
 
+  /**
+   * Like {@link #quiesced}, at a position from which the log can be replayed: no later commit has
+   * rows before it.
+   */
+  public <T> T atRecoveryPoint(Supplier<T> action) {
+    earlyRowsLock.lock();
+    try {
+      return quiesced(action);
+    } finally {
+      earlyRowsLock.unlock();
+    }
+  }
+
   // ---- A log that other machines read and write, too ----
 
   /** Why nothing can be committed here at the moment, or null. */
@@ -570,6 +602,16 @@ public final class CommitSequencer {
     applyLock.lock();
     try {
       return action.get();
+    } finally {
+      unlockApply();
+    }
+  }
+
+  /** The same without a result. */
+  public void runBetweenApplies(Runnable action) {
+    applyLock.lock();
+    try {
+      action.run();
     } finally {
       unlockApply();
     }

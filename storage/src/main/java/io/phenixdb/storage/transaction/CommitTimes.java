@@ -49,11 +49,12 @@ final class CommitTimes {
 
   /** Rows of a table with the time in its place; as they are in tables without history. */
   InsertedRows in(InsertedRows rows, TableDefinition table) {
-    Integer column = column(table);
+    Integer column = column(catalog, table);
     return column == null ? rows : rows.with(column, this::settled, this::encoded);
   }
 
-  private @Nullable Integer column(TableDefinition table) {
+  /** The id of the column that gets the time, or null. */
+  static @Nullable Integer column(CatalogVersion catalog, TableDefinition table) {
     SystemVersioning own = table.versioning();
     if (own != null) {
       return own.startColumnId();

@@ -7,6 +7,7 @@ import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.log.effects.CommitEffects;
+import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.table.TableStore;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.transaction.TableWriteSet.StandingRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ final class EffectsBuilder {
     this.state = state;
   }
 
-  CommitEffects effects(EngineTransaction transaction, long timestamp) {
+  CommitEffects effects(EngineTransaction transaction, long timestamp, BulkCommit bulk) {
     WriteSet writes = transaction.writeSet();
     for (CatalogChange change : writes.catalogChanges()) {
       if (change instanceof CatalogChange.AlterTable alter
@@ -46,7 +48,7 @@ final class EffectsBuilder {
     for (TableWriteSet own : writes.tables()) {
       TableDefinition table = writes.catalog().table(own.tableId());
       if (table != null && !own.untouched()) {
-        tables.add(tableEffects(own, table, times));
+        tables.add(tableEffects(own, table, times, bulk));
       }
     }
     long version = state.published().catalog().version();
@@ -59,25 +61,46 @@ final class EffectsBuilder {
         tables.size() == 1 ? List.of(tables.getFirst()) : tables);
   }
 
-  private TableEffects tableEffects(TableWriteSet own, TableDefinition table, CommitTimes times) {
+  private TableEffects tableEffects(
+      TableWriteSet own, TableDefinition table, CommitTimes times, BulkCommit bulk) {
     TableStore store = state.table(own.tableId());
     // A table of this very transaction: nobody else can reserve ids in it.
     TableStore reserving = store == null ? new TableStore(own.tableId()) : store;
     InsertedRows lone = own.commitLoneRow(table, reserving);
     List<InsertedRows> rows =
-        lone == null ? insertedRows(own, table, reserving, times) : List.of(times.in(lone, table));
+        lone == null
+            ? insertedRows(own, table, reserving, added -> times.in(added, table))
+            : List.of(times.in(lone, table));
     inserted.add(own.standingCount());
     ended.add(own.endedCount());
-    String schema = table.name().schema();
+    return new TableEffects(
+        own.tableId(), own.endedRows(), rows, keySchema(table), bulk.early(own.tableId()));
+  }
+
+  /**
+   * The same batches of new rows as in the commit, with provisional ids and without its time. Needs
+   * no lock.
+   */
+  static TableEffects draft(TableWriteSet own, TableDefinition table) {
     return new TableEffects(
         own.tableId(),
-        own.endedRows(),
-        rows,
-        schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema); // Without a key of its own.
+        EndedRows.NONE,
+        insertedRows(own, table, new TableStore(own.tableId()), UnaryOperator.identity()),
+        keySchema(table),
+        null);
+  }
+
+  /** The default schema has no encryption key of its own. */
+  private static String keySchema(TableDefinition table) {
+    String schema = table.name().schema();
+    return schema.equals(Catalog.DEFAULT_SCHEMA) ? "" : schema;
   }
 
   private static List<InsertedRows> insertedRows(
-      TableWriteSet own, TableDefinition table, TableStore reserving, CommitTimes times) {
+      TableWriteSet own,
+      TableDefinition table,
+      TableStore reserving,
+      UnaryOperator<InsertedRows> stamp) {
     List<InsertedRows> rows = new ArrayList<>(own.chunkCount());
     if (own.standingCount() >= MIN_ALIGNED_ROWS) {
       // Full chunks of the transaction become chunks of the table as they are.
@@ -86,7 +109,7 @@ final class EffectsBuilder {
     for (int i = 0; i < own.chunkCount(); i++) {
       InsertedRows added = insertedRows(own, i, table, reserving);
       if (added != null) {
-        rows.add(times.in(added, table));
+        rows.add(stamp.apply(added));
       }
     }
     return rows;

@@ -36,6 +36,9 @@ final class JointCommit {
   private final long unsafeCeilings;
   private final List<LocalBranch> participants;
 
+  /** One for each participant. */
+  private final List<BulkCommit> bulk = new ArrayList<>();
+
   JointCommit(ShardGroup group, List<LocalBranch> participants, long unsafeCeilings) {
     this.group = group;
     this.participants = participants;
@@ -52,14 +55,15 @@ final class JointCommit {
 
   /** Commits, and returns the timestamp. */
   long run(CommitWait wait, Consumer<CatalogVersion> validation) {
-    participants.forEach(branch -> sequencer(branch).prepare(branch.local(), wait));
+    participants.forEach(branch -> bulk.add(sequencer(branch).prepare(branch.local(), wait)));
     List<InFlight> flights;
-    participants.forEach(branch -> sequencer(branch).lock().lock());
     try {
-      validate(validation);
-      flights = log();
+      for (int i = 0; i < bulk.size(); i++) {
+        sequencer(participants.get(i)).logRows(bulk.get(i));
+      }
+      flights = propose(validation);
     } finally {
-      participants.forEach(branch -> sequencer(branch).lock().unlock());
+      bulk.forEach(BulkCommit::close);
     }
     await(flights, wait);
     if (flights.getFirst().durability == Durability.ON) {
@@ -67,6 +71,16 @@ final class JointCommit {
     }
 
     return flights.getFirst().timestamp;
+  }
+
+  private List<InFlight> propose(Consumer<CatalogVersion> validation) {
+    participants.forEach(branch -> sequencer(branch).lock().lock());
+    try {
+      validate(validation);
+      return log();
+    } finally {
+      participants.forEach(branch -> sequencer(branch).lock().unlock());
+    }
   }
 
   private void validate(Consumer<CatalogVersion> validation) {
@@ -99,8 +113,10 @@ final class JointCommit {
     long timestamp = group.announce(participants, participants.getFirst().local().id(), ownMoment);
     List<Staged> staged = new ArrayList<>();
     try {
-      participants.forEach(
-          branch -> staged.add(sequencer(branch).stage(branch.local(), timestamp)));
+      for (int i = 0; i < participants.size(); i++) {
+        LocalBranch branch = participants.get(i);
+        staged.add(sequencer(branch).stage(branch.local(), timestamp, bulk.get(i)));
+      }
       if (isDistributed()) {
         reserve(staged);
       }

@@ -223,6 +223,14 @@ final class TableWriteSet {
     return keyCheck;
   }
 
+  boolean hasSpilled() {
+    return storedChunks > 0;
+  }
+
+  long heldBytes() {
+    return heldBytes;
+  }
+
   void setKeyCheck(@Nullable BulkKeyCheck check) {
     keyCheck = check;
   }

@@ -31,6 +31,8 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.effects.ColumnPatch;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.CommitParts;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.EffectsCodec;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
@@ -213,6 +215,31 @@ class DecoderFuzzTest {
                             whole.schemaVersion(),
                             bytes)),
                     catalog));
+    earlyRows(effects.tables().getFirst().inserted(), catalog, inputs);
+  }
+
+  /** Damages the record with the rows, and then the commit that refers to it. */
+  private static void earlyRows(List<InsertedRows> rows, CatalogVersion catalog, int inputs) {
+    LogRecord first = EarlyRows.encode(5, 0, rows.getFirst(), new ByteWriter(0));
+    TableEffects table =
+        new TableEffects(4, EndedRows.NONE, rows, "", new EarlyRows.Reference(0, 1));
+    LogRecord last =
+        EffectsCodec.encode(new CommitEffects(5, 6, 7, List.of(), List.of(), List.of(table)))
+            .getFirst();
+    assertEquals(
+        table.insertedCount(), decode(first, last, catalog).tables().getFirst().insertedCount());
+    new Mutations(8, first.payload())
+        .feed(inputs / 2, bytes -> decode(first.with(bytes, false), last, catalog));
+    new Mutations(9, last.payload())
+        .feed(inputs / 2, bytes -> decode(first, last.with(bytes, false), catalog));
+  }
+
+  private static CommitEffects decode(LogRecord rows, LogRecord commit, CatalogVersion catalog) {
+    EarlyRows early = EarlyRows.keptIn(null);
+    early.accept(new LogPosition(1, 1), rows);
+    CommitParts parts = new CommitParts(null);
+    parts.add(new LogPosition(1, 2), commit);
+    return parts.effects(catalog, early);
   }
 
   private static void manifests(int inputs) {

@@ -57,7 +57,7 @@ class RowIdReservationTest {
           }
           Thread.yield();
         }
-        store.apply(id, row(id), 0);
+        store.apply(id, row(id), PresortedKeys.NONE, 0);
         lastApplied.set(id);
       }
     } catch (RuntimeException | Error e) {

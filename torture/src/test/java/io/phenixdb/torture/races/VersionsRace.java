@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
+import io.phenixdb.storage.table.PresortedKeys;
 import io.phenixdb.storage.table.TableStore;
 import java.util.List;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -27,7 +28,7 @@ public class VersionsRace {
             new long[] {rows},
             new int[] {1},
             Batch.of(1, new LongColumn(DataType.BIGINT, new long[] {timestamp}, null, 1)));
-    store.apply(timestamp, new TableEffects(1, ended, List.of(inserted)), 0);
+    store.apply(timestamp, new TableEffects(1, ended, List.of(inserted)), PresortedKeys.NONE, 0);
     published = timestamp;
     return timestamp;
   }

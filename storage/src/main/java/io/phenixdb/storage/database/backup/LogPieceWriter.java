@@ -13,11 +13,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log records into files of a folder, each synced, renamed to its name when it is whole, and
- * ending with a complete commit. Confined to one thread.
+ * Writes log records into files of a folder, each synced and renamed when it is whole. Confined to
+ * one thread.
  */
 final class LogPieceWriter implements AutoCloseable {
-  /** Bytes after which a new piece begins, commits being whole. */
+  /** Bytes after which a new piece begins, even within a commit. */
   private static final long PIECE_BYTES = 64L << 20;
 
   private final Disk disk;
@@ -80,7 +80,7 @@ final class LogPieceWriter implements AutoCloseable {
     if (frame.completes()) {
       lastTimestamp = Math.max(lastTimestamp, frame.content().commitTimestamp());
     }
-    if (frame.completes() && size >= PIECE_BYTES) {
+    if (size >= PIECE_BYTES) {
       end();
     }
   }

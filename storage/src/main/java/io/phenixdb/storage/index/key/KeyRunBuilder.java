@@ -4,6 +4,7 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ public final class KeyRunBuilder {
    * @param files where the runs go, or null for the heap
    * @param sortBytes about how much memory sorting may take
    */
-  KeyRunBuilder(@Nullable ScratchFiles files, long sortBytes) {
+  public KeyRunBuilder(@Nullable ScratchFiles files, long sortBytes) {
     this.files = files;
     this.maxEntries = Math.clamp(sortBytes / SORTING_BYTES, MIN_ENTRIES, MAX_ENTRIES);
     this.maxRestBytes = Math.clamp(sortBytes / 4, MIN_ENTRIES, MAX_REST_BYTES);
@@ -69,5 +70,10 @@ public final class KeyRunBuilder {
   List<MappedRun> finishInFiles() throws IOException {
     flush();
     return inFiles;
+  }
+
+  /** All entries of a builder with files as one run. */
+  public MappedRun finishAsOne() throws IOException {
+    return MappedRun.union(Objects.requireNonNull(files), finishInFiles());
   }
 }

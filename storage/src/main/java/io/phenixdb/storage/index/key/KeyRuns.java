@@ -32,10 +32,7 @@ public record KeyRuns(List<MappedRun> all, long below) {
 
   /** These runs and the keys of the newer rows with ids less than {@code newBelow}. */
   KeyRuns with(ScratchFiles files, IndexedRows rows, long newBelow) throws IOException {
-    KeyRunBuilder builder = new KeyRunBuilder(files, rows.sortBytes());
-    rows.addKeys(below, newBelow, builder);
-    List<MappedRun> runs = new ArrayList<>(all);
-    runs.addAll(builder.finishInFiles());
+    List<MappedRun> runs = extended(files, rows, newBelow);
     LongPredicate alive = rowId -> !rows.isDead(rowId);
     int from = MappedRun.ascend(runs) ? firstOfLike(runs) : firstOfSmall(runs);
     List<MappedRun> merged = runs.subList(Math.min(from, firstOfDead(runs, alive)), runs.size());
@@ -49,6 +46,17 @@ public record KeyRuns(List<MappedRun> all, long below) {
     }
     runs.removeIf(run -> run.entries() == 0);
     return new KeyRuns(runs, newBelow);
+  }
+
+  /** These runs, and unmerged ones for the newer rows with ids less than {@code newBelow}. */
+  List<MappedRun> extended(ScratchFiles files, IndexedRows rows, long newBelow) throws IOException {
+    KeyRunBuilder builder = new KeyRunBuilder(files, rows.sortBytes());
+    if (newBelow > below) {
+      rows.addKeys(below, newBelow, builder);
+    }
+    List<MappedRun> runs = new ArrayList<>(all);
+    runs.addAll(builder.finishInFiles());
+    return runs;
   }
 
   /** The first run that is too small for the newer ones behind it, or the number of runs. */

@@ -16,6 +16,7 @@ public final class MappedRun extends KeyRun {
   private static final ValueLayout.OfLong LONG =
       ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final int PAGE_ENTRIES = 256;
+  private static final int COPY_BYTES = 1 << 16;
 
   /** The distance between the entries at which the search of a page looks first. */
   private static final int PROBE_ENTRIES = 16;
@@ -30,10 +31,13 @@ public final class MappedRun extends KeyRun {
   private final long entries;
   private final int entryBytes;
 
+  /** Added to the row ids in the file. */
+  private final long rowIdOffset;
+
   /** The first key of each page, and the last key of the run. */
   private final HeapRun fences;
 
-  /** A run over the {@link #content} of one that this process or another one has written. */
+  /** A run over the {@link #copyTo bytes} of one that this process or another one has written. */
   public MappedRun(MemorySegment file, long entries) {
     this.file = file;
     this.entries = entries;
@@ -45,6 +49,20 @@ public final class MappedRun extends KeyRun {
       firstKeys.add(key, 0);
     }
     this.fences = firstKeys.finish();
+    this.rowIdOffset = 0;
+  }
+
+  private MappedRun(MappedRun run, long rowIdOffset) {
+    this.file = run.file;
+    this.entries = run.entries;
+    this.entryBytes = run.entryBytes;
+    this.fences = run.fences;
+    this.rowIdOffset = rowIdOffset;
+  }
+
+  /** The same keys for rows whose ids are larger by an offset. O(1). */
+  public MappedRun shifted(long offset) {
+    return new MappedRun(this, rowIdOffset + offset);
   }
 
   /**
@@ -97,20 +115,48 @@ public final class MappedRun extends KeyRun {
     return fences.head(fences.entries() - 1);
   }
 
+  /** One run with all entries of some runs. */
+  static MappedRun union(ScratchFiles files, List<MappedRun> runs) throws IOException {
+    if (runs.isEmpty()) {
+      return new MappedRun(MemorySegment.NULL, 0);
+    }
+    if (runs.size() == 1) {
+      return runs.getFirst();
+    }
+    return ascend(runs) ? concatenate(files, runs) : merge(files, runs, _ -> true);
+  }
+
   /** Concatenates runs that {@link #ascend}. */
   static MappedRun concatenate(ScratchFiles files, List<MappedRun> runs) throws IOException {
     MemorySegment file =
         files.write(out -> {
+          byte[] buffer = new byte[COPY_BYTES];
           for (MappedRun run : runs) {
-            out.putAll(run.file);
+            for (long from = 0; from < run.fileBytes(); from += COPY_BYTES) {
+              out.putBytes(buffer, 0, run.copyTo(buffer, from));
+            }
           }
         });
     return new MappedRun(file, file.byteSize() / NARROW_BYTES);
   }
 
-  /** The bytes of the file. */
-  public MemorySegment content() {
-    return file;
+  /**
+   * Copies bytes of the run as a file has them, and returns their number.
+   *
+   * @param from a multiple of 8, like the length of the buffer
+   */
+  public int copyTo(byte[] buffer, long from) {
+    int length = (int) Math.min(buffer.length, file.byteSize() - from);
+    MemorySegment target = MemorySegment.ofArray(buffer);
+    MemorySegment.copy(file, from, target, 0, length);
+    long end =
+        rowIdOffset == 0
+            ? 0
+            : Math.min(entries, Math.ceilDiv(from + length - Long.BYTES, entryBytes));
+    for (long entry = Math.ceilDiv(from - Long.BYTES, entryBytes); entry < end; entry++) {
+      target.set(LONG, entry * entryBytes + Long.BYTES - from, rowId(entry));
+    }
+    return length;
   }
 
   @Override
@@ -125,7 +171,7 @@ public final class MappedRun extends KeyRun {
 
   @Override
   long rowId(long entry) {
-    return file.get(LONG, entry * entryBytes + Long.BYTES);
+    return file.get(LONG, entry * entryBytes + Long.BYTES) + rowIdOffset;
   }
 
   private long restEnd(long entry) {
@@ -182,7 +228,8 @@ public final class MappedRun extends KeyRun {
     return positions;
   }
 
-  long fileBytes() {
+  /** The size of its file. */
+  public long fileBytes() {
     return file.byteSize();
   }
 

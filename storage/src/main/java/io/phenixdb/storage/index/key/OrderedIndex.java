@@ -237,17 +237,34 @@ public final class OrderedIndex {
   }
 
   /**
-   * Writes the keys of the rows with ids less than {@code below} to files, and frees the heap. The
-   * caller must keep the rows from being removed meanwhile.
+   * Writes the keys of the rows with ids less than {@code below} to files, merges those that are
+   * due, and frees the heap. The caller must keep the rows from being removed meanwhile.
    */
   public void moveToFiles(long below) {
     KeyRuns before = state.files;
-    if (below > before.below()) {
+    if (below >= before.below()) {
       try {
         adopt(before.with(Objects.requireNonNull(rows.files()), rows, below));
       } catch (IOException e) {
         throw DiskFailure.of("cannot write keys to a temporary file", e);
       }
+    }
+  }
+
+  /**
+   * Adds the sorted keys of the rows with ids in {@code [first, below)}, which are the newest. It
+   * merges nothing, so it is quick after {@link #moveToFiles}.
+   */
+  public void append(MappedRun run, long first, long below) {
+    try {
+      List<MappedRun> runs =
+          state.files.extended(Objects.requireNonNull(rows.files()), rows, first);
+      if (run.entries() > 0) {
+        runs.add(run);
+      }
+      adopt(new KeyRuns(runs, below));
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot write keys to a temporary file", e);
     }
   }
 
@@ -257,6 +274,8 @@ public final class OrderedIndex {
     try {
       if (files.below() > state.files.below()) {
         state = State.of(files, List.of(), files.below());
+      } else if (files.below() == state.files.below()) {
+        state = State.of(files, state.heap, state.below);
       }
     } finally {
       lock.unlock();

@@ -110,7 +110,22 @@ public final class CommitParts {
    * @param catalog the catalog just before it
    */
   public CommitEffects effects(CatalogVersion catalog) {
-    return EffectsCodec.decode(stored, held, catalog);
+    return effects(catalog, EarlyRows.keptIn(null));
+  }
+
+  /** The same for a commit that may have logged rows early. */
+  public CommitEffects effects(CatalogVersion catalog, EarlyRows early) {
+    return EffectsCodec.decode(stored, held, early, catalog);
+  }
+
+  int count() {
+    return stored.size() + held.size();
+  }
+
+  MemorySegment payload(int number) {
+    return number < stored.size()
+        ? stored.get(number)
+        : MemorySegment.ofArray(held.get(number - stored.size()).payload());
   }
 
   /** The records, made again of what is in files. */

@@ -3,15 +3,9 @@ package io.phenixdb.storage.log.effects;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ChangeRecord;
-import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
-import io.phenixdb.storage.column.codec.ColumnCodec;
-import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
@@ -44,6 +38,8 @@ public final class EffectsCodec {
   private static final int INSERTED = 4;
   private static final int MORE_ENDED = 5;
   private static final int PATCH = 6;
+  static final int EARLY_ROWS = 7;
+  private static final int INSERTED_EARLY = 8;
 
   private EffectsCodec() {}
 
@@ -171,8 +167,20 @@ public final class EffectsCodec {
         writeRuns(ended.next(), out);
         endedKind = MORE_ENDED;
       } else {
-        writeRows(of.tableId(), of.inserted().get(inserted++), local, out);
+        writeRows(of, inserted++);
       }
+    }
+
+    private void writeRows(TableEffects of, int batch) {
+      InsertedRows rows = of.inserted().get(batch);
+      EarlyRows.Reference early = of.early();
+      out.putByte(early == null ? INSERTED : INSERTED_EARLY);
+      out.putVarLong(of.tableId());
+      writeRuns(rows.rowIds(), out);
+      if (early != null) {
+        out.putVarLong(early.firstNumber() + batch);
+      }
+      RowsCodec.write(rows, early == null ? _ -> true : early::isLoggedAgain, local, out);
     }
 
     private LogRecord logRecord(LogRecordType type) {
@@ -218,7 +226,7 @@ public final class EffectsCodec {
    * @param catalog the catalog just before the commit
    */
   public static CommitEffects decode(List<LogRecord> records, CatalogVersion catalog) {
-    return decode(List.of(), records, catalog);
+    return decode(List.of(), records, EarlyRows.keptIn(null), catalog);
   }
 
   /**
@@ -227,13 +235,16 @@ public final class EffectsCodec {
    * @param stored payloads of the first records
    */
   static CommitEffects decode(
-      List<MemorySegment> stored, List<LogRecord> records, CatalogVersion catalog) {
-    Decoder decoder = new Decoder(catalog);
+      List<MemorySegment> stored,
+      List<LogRecord> records,
+      EarlyRows early,
+      CatalogVersion catalog) {
+    Decoder decoder = new Decoder(catalog, early);
     for (MemorySegment payload : stored) {
-      decoder.items(new ByteReader(payload.asByteBuffer(), SOURCE), payload);
+      decoder.items(payload);
     }
     for (LogRecord part : records) {
-      decoder.items(new ByteReader(part.payload(), SOURCE), null);
+      decoder.items(MemorySegment.ofArray(part.payload()));
     }
     LogRecord last = records.getLast();
     return new CommitEffects(
@@ -301,28 +312,8 @@ public final class EffectsCodec {
     return ids.length == count ? ids : java.util.Arrays.copyOf(ids, (int) count);
   }
 
-  private static void writeRows(long tableId, InsertedRows rows, boolean local, ByteWriter out) {
-    out.putByte(INSERTED);
-    out.putVarLong(tableId);
-    writeRuns(rows.rowIds(), out);
-    out.putVarLong(rows.columnIds().length);
-    StoredColumns file = rows.wholeFile();
-    Batch batch = file == null ? rows.rows() : null;
-    for (int i = 0; i < rows.columnIds().length; i++) {
-      out.putVarLong(rows.columnIds()[i]);
-      if (file != null && (local || !ColumnCodec.isPacked(file.encoded(i)))) {
-        out.putBytes(file.encoded(i));
-      } else if (file != null) {
-        ColumnCodec.write(file.column(file.ids()[i], file.types()[i]), out);
-      } else if (batch != null && local) {
-        ColumnCodec.writePacked(batch.column(i), out);
-      } else if (batch != null) {
-        ColumnCodec.write(batch.column(i), out);
-      }
-    }
-  }
-
   private static final class Decoder {
+    private final EarlyRows early;
     private final CatalogVersion before;
     private CatalogVersion catalog;
     final List<CatalogChange> changes = new ArrayList<>();
@@ -332,23 +323,20 @@ public final class EffectsCodec {
     private final Map<Long, RowIdSet> manyEnded = new LinkedHashMap<>();
     private final Map<Long, List<InsertedRows>> inserted = new LinkedHashMap<>();
 
-    Decoder(CatalogVersion catalog) {
+    Decoder(CatalogVersion catalog, EarlyRows early) {
+      this.early = early;
       this.before = catalog;
       this.catalog = catalog;
     }
 
-    /**
-     * Reads items to their end.
-     *
-     * @param file where the reader reads when the rows can stay there, else null
-     */
-    void items(ByteReader in, @Nullable MemorySegment file) {
+    void items(MemorySegment payload) {
+      ByteReader in = new ByteReader(payload.asByteBuffer(), SOURCE);
       while (in.remaining() > 0) {
-        item(in, file);
+        item(in, payload);
       }
     }
 
-    private void item(ByteReader in, @Nullable MemorySegment file) {
+    private void item(ByteReader in, MemorySegment payload) {
       switch (in.getByte()) {
         case CATALOG -> {
           Object json = JsonText.read(in.getString(), "a log record");
@@ -368,7 +356,8 @@ public final class EffectsCodec {
           inserted.putIfAbsent(tableId, new ArrayList<>());
         }
         case MORE_ENDED -> moreEnded(in.getVarLong(), readRuns(in));
-        case INSERTED -> rows(in, file);
+        case INSERTED -> rows(in, payload, false);
+        case INSERTED_EARLY -> rows(in, payload, true);
         case PATCH ->
             patches.add(
                 new ColumnPatch(
@@ -404,53 +393,20 @@ public final class EffectsCodec {
       }
     }
 
-    private void rows(ByteReader in, @Nullable MemorySegment file) {
+    private void rows(ByteReader in, MemorySegment payload, boolean loggedEarly) {
       long tableId = in.getVarLong();
       TableDefinition table = catalog.table(tableId);
       if (table == null) {
         throw in.corrupt("rows of table " + tableId + ", which does not exist");
       }
       long[] rowIds = readRuns(in);
-      inserted
-          .computeIfAbsent(tableId, id -> new ArrayList<>())
-          .add(file == null ? inMemory(table, rowIds, in) : stored(table, rowIds, in, file));
-    }
-
-    private static InsertedRows inMemory(TableDefinition table, long[] rowIds, ByteReader in) {
-      int width = in.getCount(2);
-      int[] columnIds = new int[width];
-      ColumnVector[] columns = new ColumnVector[width];
-      for (int i = 0; i < width; i++) {
-        columnIds[i] = (int) in.getVarLong();
-        columns[i] = ColumnCodec.read(column(table, columnIds[i], in).type(), rowIds.length, in);
+      InsertedRows rows =
+          loggedEarly
+              ? early.resolve(table, rowIds, in, payload)
+              : RowsCodec.read(table, rowIds, in, payload);
+      if (rows != null) {
+        inserted.computeIfAbsent(tableId, id -> new ArrayList<>()).add(rows);
       }
-      return new InsertedRows(rowIds, columnIds, Batch.of(rowIds.length, columns), true);
-    }
-
-    /** Rows of which each column is read when somebody wants it. */
-    private static InsertedRows stored(
-        TableDefinition table, long[] rowIds, ByteReader in, MemorySegment file) {
-      int width = in.getCount(2);
-      int[] columnIds = new int[width];
-      DataType[] types = new DataType[width];
-      MemorySegment[] columns = new MemorySegment[width];
-      for (int i = 0; i < width; i++) {
-        columnIds[i] = (int) in.getVarLong();
-        types[i] = column(table, columnIds[i], in).type();
-        int start = in.position();
-        ColumnCodec.skip(rowIds.length, in);
-        columns[i] = file.asSlice(start, in.position() - start);
-      }
-      return new InsertedRows(rowIds, new StoredColumns(rowIds.length, columnIds, types, columns));
-    }
-
-    private static ColumnDefinition column(TableDefinition table, int id, ByteReader in) {
-      for (ColumnDefinition column : table.columns()) {
-        if (column.id() == id) {
-          return column;
-        }
-      }
-      throw in.corrupt("a value of column " + id + ", which table " + table.name() + " lacks");
     }
 
     List<TableEffects> tables() {

@@ -2,6 +2,8 @@ package io.phenixdb.storage.log.effects;
 
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.StoredColumns;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
@@ -165,6 +167,20 @@ public final class InsertedRows {
     Arrays.setAll(columns, i -> stored.column(stored.ids()[i], stored.types()[i]));
     Batch all = Batch.of(stored.rows(), columns);
     return positions == null ? all : all.select(positions.get(), count);
+  }
+
+  /** One column, without decoding the others; NULLs if it is not there. */
+  public ColumnVector column(int columnId, DataType type) {
+    if (file != null) {
+      ColumnVector all = file.column(columnId, type);
+      return positions == null ? all : all.gather(positions.get(), count);
+    }
+    for (int i = 0; i < columnIds.length; i++) {
+      if (columnIds[i] == columnId) {
+        return rows().column(i);
+      }
+    }
+    return NullColumns.of(type, count);
   }
 
   /** All columns as an array. */

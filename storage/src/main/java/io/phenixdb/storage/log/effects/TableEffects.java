@@ -1,6 +1,7 @@
 package io.phenixdb.storage.log.effects;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of a commit to one table.
@@ -8,13 +9,18 @@ import java.util.List;
  * @param ended the versions that it deletes or replaces
  * @param inserted the new versions, ascending by row id
  * @param schema of the table; empty where nobody needs to know
+ * @param early where the log has the new versions already, or null
  */
 public record TableEffects(
-    long tableId, EndedRows ended, List<InsertedRows> inserted, String schema) {
+    long tableId,
+    EndedRows ended,
+    List<InsertedRows> inserted,
+    String schema,
+    EarlyRows.@Nullable Reference early) {
 
   /** Effects that nobody is going to write to a log. */
   public TableEffects(long tableId, EndedRows ended, List<InsertedRows> inserted) {
-    this(tableId, ended, inserted, "");
+    this(tableId, ended, inserted, "", null);
   }
 
   public TableEffects {

@@ -18,6 +18,7 @@ import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.KeySpill;
+import io.phenixdb.storage.table.PresortedKeys;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,6 +279,11 @@ public final class DatabaseState {
 
   /** Performs a commit's effects and publishes them. */
   public void apply(CommitEffects effects) {
+    apply(effects, _ -> PresortedKeys.NONE);
+  }
+
+  /** The same with the keys that were sorted beforehand, by table. */
+  public void apply(CommitEffects effects, LongFunction<PresortedKeys> sorted) {
     snapshots.activity().touch();
     if (--appliesUntilLook < 0) {
       oldestSnapshot = snapshots.oldest(published.timestamp());
@@ -297,7 +304,8 @@ public final class DatabaseState {
       TableStore store = tables.get(table.tableId());
       TableDefinition definition = catalog.table(table.tableId());
       if (store != null && definition != null) {
-        store.apply(effects.commitTimestamp(), table, oldestSnapshot);
+        store.apply(
+            effects.commitTimestamp(), table, sorted.apply(table.tableId()), oldestSnapshot);
         if (following) {
           followers.rowsCommitted(definition, table);
         }
@@ -351,7 +359,8 @@ public final class DatabaseState {
     sequences.values().forEach(SequenceState::renew);
   }
 
-  private TableStore newStore(long id) {
+  /** An empty table that is not part of the state. */
+  public TableStore newStore(long id) {
     return new TableStore(id, hotBudget, spill);
   }
 

@@ -12,6 +12,7 @@ import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
+import io.phenixdb.storage.table.PresortedKeys;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.tier.MemoryObjectStore;
 import io.phenixdb.storage.tier.StoredImage;
@@ -31,7 +32,7 @@ final class SegmentSwapTest {
 
   private static void commit(TableStore store, long timestamp, EndedRows ended, long... added) {
     InsertedRows rows = new InsertedRows(added, COLUMNS, Batch.of(added.length, values(added)));
-    store.apply(timestamp, new TableEffects(1, ended, List.of(rows)), 0);
+    store.apply(timestamp, new TableEffects(1, ended, List.of(rows)), PresortedKeys.NONE, 0);
   }
 
   private static Segment segment() throws IOException {
