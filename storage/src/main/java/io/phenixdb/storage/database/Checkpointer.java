@@ -381,15 +381,27 @@ final class Checkpointer {
     store.columns().beginRewrite();
     Placement target = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);
     List<Segment> added = new ArrayList<>();
-    long[] rowIds = store.deltaRowIds(0, boundary, oldest, segmentRows);
+    LiveSnapshots live = readers(table, oldest);
+    long[] rowIds = store.deltaRowIds(0, boundary, live, segmentRows);
     int time = Stragglers.timeOf(table, header.catalog());
     while (rowIds.length > 0) {
       for (long[] alike : Stragglers.apart(store, table, time, rowIds)) {
         added.addAll(paced(() -> rewrite.write(alike, target)));
       }
-      rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, oldest, segmentRows);
+      rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, live, segmentRows);
     }
     swap(store, List.of(), boundary, added);
+  }
+
+  /**
+   * For whom the versions in the delta are kept. Derived indexes may read each one until it is
+   * purged.
+   */
+  private LiveSnapshots readers(TableDefinition table, long oldest) {
+    LiveSnapshots live = state.snapshots().liveOrInspected(header.timestamp());
+    return live.allFrom() <= oldest || state.followers().follow(table.id())
+        ? LiveSnapshots.from(oldest)
+        : live;
   }
 
   /**

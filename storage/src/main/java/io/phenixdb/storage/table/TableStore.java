@@ -527,13 +527,13 @@ public final class TableStore {
   }
 
   /**
-   * Rows of delta chunks that some snapshot from {@code oldest} on may see, ascending.
+   * Rows of delta chunks that some of the snapshots see, ascending.
    *
    * @param from the smallest id that is wanted
    * @param below larger than all that are wanted
    * @param most at least as many as a chunk has; the list ends with a chunk
    */
-  public long[] deltaRowIds(long from, long below, long oldest, int most) {
+  public long[] deltaRowIds(long from, long below, LiveSnapshots live, int most) {
     List<ScanUnit> units =
         ScanUnit.deltaOf(contents).stream()
             .filter(unit -> unit.lastRowId() >= from && unit.firstRowId() < below)
@@ -545,7 +545,9 @@ public final class TableStore {
         break;
       }
       for (int row = 0; row < unit.count(); row++) {
-        if (unit.end(row) > oldest && unit.rowId(row) >= from && unit.rowId(row) < below) {
+        if (live.see(unit.begin(row), unit.end(row))
+            && unit.rowId(row) >= from
+            && unit.rowId(row) < below) {
           ids.add(unit.rowId(row));
         }
       }

@@ -414,7 +414,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       privateIndexes.close();
       pin.suspend();
     } else if (!branch && snapshot.timestamp() == pin.snapshot()) {
-      pin.narrow();
+      pin.narrow(isolation == IsolationLevel.SERIALIZABLE);
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
@@ -26,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Indexes drop the row versions between open snapshots, and keep those that a snapshot sees. */
+/**
+ * Indexes and checkpoints drop the row versions between open snapshots, and keep those that a
+ * snapshot sees.
+ */
 class OldSnapshotsTest {
   private static final int KEYS = 20;
   private static final TableDefinition TABLE =
@@ -107,6 +111,42 @@ class OldSnapshotsTest {
     assertEquals(4, versions(0));
     readers.forEach(OldSnapshotsTest::check);
     readers.forEach(reader -> reader.transaction().close());
+  }
+
+  @Test
+  void aCheckpointWritesOneVersionForEachIdleSnapshot() {
+    Reader first = idleReader();
+    IntStream.range(0, 100).forEach(_ -> increment(0));
+    Reader second = idleReader();
+    IntStream.range(0, 100).forEach(_ -> increment(0));
+    engine.checkpoint();
+    assertEquals(KEYS + 2, engine.state().table(TABLE.id()).segments().getFirst().rows());
+    check(first);
+    check(second);
+    assertEquals(
+        SqlState.SERIALIZATION_FAILURE,
+        assertThrows(DatabaseException.class, () -> Tables.delete(first.transaction(), TABLE, 0))
+            .state());
+    first.transaction().close();
+    Tables.update(second.transaction(), TABLE, 1, 1, ++values[1]);
+    second.transaction().commit();
+    engine.close();
+    engine = open(folder);
+    idleReader().transaction().close();
+  }
+
+  @Test
+  void aSerializableTransactionStillTellsThatChangesDoNotConcernIt() {
+    try (Transaction old = engine.begin(IsolationLevel.SERIALIZABLE, false)) {
+      assertEquals(0L, Tables.get(old, TABLE, 1).getLast());
+      old.releaseSnapshot();
+      IntStream.range(0, 100).forEach(_ -> increment(0));
+      engine.checkpoint();
+      assertEquals(KEYS + 100, engine.state().table(TABLE.id()).segments().getFirst().rows());
+      Tables.update(old, TABLE, 1, 1, ++values[1]);
+      old.commit();
+    }
+    idleReader().transaction().close();
   }
 
   @Test

@@ -364,6 +364,11 @@ public final class IndexFollowers {
     }
   }
 
+  /** Whether a table has a vector, text or graph index. */
+  public boolean follow(long tableId) {
+    return !followers(tableId).isEmpty();
+  }
+
   private List<DerivedIndex> followers(long tableId) {
     if (indexes.isEmpty()) {
       return List.of();

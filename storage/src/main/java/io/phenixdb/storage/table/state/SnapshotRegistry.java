@@ -58,6 +58,8 @@ public final class SnapshotRegistry {
     /** Its transaction reads at no timestamp between its snapshot and this one. */
     private volatile long skipsUntil;
 
+    private volatile boolean inspectsChanges;
+
     private Pin(long sequence) {
       this.sequence = sequence;
       this.protectsFrom = sequence;
@@ -73,8 +75,13 @@ public final class SnapshotRegistry {
       suspended = true;
     }
 
-    /** Tells that nothing newer than the snapshot is read until {@link #widen}. */
-    public void narrow() {
+    /**
+     * Tells that nothing newer than the snapshot is read until {@link #widen}.
+     *
+     * @param serializable whether its commit will look at every version written meanwhile
+     */
+    public void narrow(boolean serializable) {
+      inspectsChanges = serializable;
       skipsUntil = Long.MAX_VALUE;
     }
 
@@ -194,6 +201,15 @@ public final class SnapshotRegistry {
 
   /** The snapshots that may be read, given the newest timestamp from before this call. */
   public LiveSnapshots live(long newest) {
+    return live(newest, false);
+  }
+
+  /** The same, with all timestamps whose rows a serializable transaction may inspect. */
+  public LiveSnapshots liveOrInspected(long newest) {
+    return live(newest, true);
+  }
+
+  private LiveSnapshots live(long newest, boolean inspected) {
     NavigableSet<Long> snapshots = new TreeSet<>();
     long allFrom =
         oldest(
@@ -201,7 +217,7 @@ public final class SnapshotRegistry {
               long skipsUntil = pin.skipsUntil;
               long snapshot = pin.snapshot;
               snapshots.add(snapshot);
-              return Math.max(snapshot, skipsUntil);
+              return inspected && pin.inspectsChanges ? snapshot : Math.max(snapshot, skipsUntil);
             },
             Math.min(newest, horizon));
     return new LiveSnapshots(allFrom, snapshots.headSet(allFrom, false));
