@@ -343,9 +343,12 @@ final class CommitValidator {
 
   private void checkEnded(TableWriteSet own, TableDefinition table) {
     TableStore store = state.table(own.tableId());
+    boolean pending = inFlight.concern(own.tableId());
     for (long[] rowIds : own.endedRows()) {
       for (long rowId : rowIds) {
-        if (inFlight.haveEnded(own.tableId(), rowId) || store == null || !store.standing(rowId)) {
+        if ((pending && inFlight.haveEnded(own.tableId(), rowId))
+            || store == null
+            || !store.standing(rowId)) {
           throw conflict("a row of table " + table.name());
         }
       }

@@ -119,7 +119,7 @@ final class EffectsBuilder {
       TableWriteSet own, int chunk, TableDefinition table, TableStore reserving) {
     StoredColumns file = own.stored(chunk, table);
     if (file != null) {
-      int count = own.standingPositions(chunk).length;
+      int count = own.standingCount(chunk);
       reserving.alignRowIds(); // A chunk in a file is one of the table, however few its rows.
       long first = reserving.reserveRowIds(count, 0);
       reserving.alignRowIds();

@@ -543,10 +543,15 @@ final class TableWriteSet {
     return lone == null ? chunks.size() : 1;
   }
 
-  /** Where the rows of a chunk stand that do. */
+  int standingCount(int chunkNumber) {
+    DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
+    return chunk.count() - chunk.endedCount();
+  }
+
+  /** The positions of a chunk's rows that are not deleted. */
   int[] standingPositions(int chunkNumber) {
     DeltaChunk chunk = chunk(chunkNumber * DeltaChunk.ROWS);
-    int[] positions = new int[chunk.count() - chunk.endedCount()];
+    int[] positions = new int[standingCount(chunkNumber)];
     int count = 0;
     for (int i = 0; count < positions.length; i++) {
       if (chunk.visible(i, 0)) {

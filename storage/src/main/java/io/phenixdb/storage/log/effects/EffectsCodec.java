@@ -176,7 +176,11 @@ public final class EffectsCodec {
       EarlyRows.Reference early = of.early();
       out.putByte(early == null ? INSERTED : INSERTED_EARLY);
       out.putVarLong(of.tableId());
-      writeRuns(rows.rowIds(), out);
+      if (rows.count() > 0 && rows.isConsecutive()) {
+        writeRun(rows.rowId(0), rows.count(), out);
+      } else {
+        writeRuns(rows.rowIds(), out);
+      }
       if (early != null) {
         out.putVarLong(early.firstNumber() + batch);
       }
@@ -281,6 +285,12 @@ public final class EffectsCodec {
       previous = ids[end - 1];
       i = end;
     }
+  }
+
+  private static void writeRun(long first, int count, ByteWriter out) {
+    out.putVarLong(count);
+    out.putVarLong(first);
+    out.putVarLong(count);
   }
 
   private static long[] readRuns(ByteReader in) {
