@@ -248,4 +248,26 @@ class SpillTest {
     run(session, "SET work_mem = '2048'");
     assertEquals("2MB", Sessions.value(session, "SHOW work_mem"));
   }
+
+  @Test
+  void theChangesOfManyCommitsSpillInTheirOrder() {
+    DatabaseOptions options = DatabaseOptions.at(folder.resolve("feed"));
+    try (Database first = EmbeddedDatabase.open(options);
+        Session owner = first.connect("alice")) {
+      run(owner, "ALTER SYSTEM SET change_feed = on");
+    }
+    try (Database feeding = EmbeddedDatabase.open(options);
+        Session owner = feeding.connect("alice")) {
+      run(owner, "CREATE TABLE t (id INT PRIMARY KEY, n INT)");
+      run(owner, "INSERT INTO t SELECT i, 0 FROM generate_series(1, 1500) g(i)");
+      for (int i = 0; i < 4; i++) {
+        run(owner, "UPDATE t SET n = n + 1");
+      }
+      run(owner, "SET work_mem = '64kB'");
+      assertEquals(
+          rows(owner, "SELECT CAST(i AS BIGINT) FROM generate_series(1, 7500) g(i)"),
+          rows(owner, "SELECT CAST(n * 1500 + id AS BIGINT) FROM TABLE(CHANGES('t'))"));
+      assertTrue(feeding.metrics().get("phenix.spill.bytes").functionCounter().count() > 0);
+    }
+  }
 }

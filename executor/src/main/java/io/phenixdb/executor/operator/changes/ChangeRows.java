@@ -3,12 +3,15 @@ package io.phenixdb.executor.operator.changes;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
@@ -38,11 +41,13 @@ final class ChangeRows {
   private final ColumnBuilder committedAt = new ColumnBuilder(DataType.TIMESTAMP);
   private final ColumnBuilder commitId = new ColumnBuilder(DataType.BIGINT);
   private final List<ColumnBuilder> values = new ArrayList<>();
-  private int count;
+  private final List<ColumnBuilder> columns =
+      new ArrayList<>(List.of(change, committedAt, commitId));
+  private final MaterializedRows gathered;
 
-  ChangeRows(TableDefinition table, boolean asJson, ExecutionContext context) {
-    this.table = table;
-    this.asJson = asJson;
+  ChangeRows(PhysicalPlan.Changes plan, ExecutionContext context) {
+    this.table = plan.table();
+    this.asJson = plan.asJson();
     this.context = context;
     this.output = TextOutput.postgres(context.zone());
     List<DataType> types =
@@ -50,6 +55,9 @@ final class ChangeRows {
             ? List.of(DataType.VARCHAR, DataType.VARCHAR, DataType.JSON, DataType.JSON)
             : table.columns().stream().map(ColumnDefinition::type).toList();
     types.forEach(type -> values.add(new ColumnBuilder(type)));
+    columns.addAll(values);
+    this.gathered =
+        new MaterializedRows(plan, columns.stream().map(ColumnBuilder::type).toList(), context);
   }
 
   /** One change. At least one of its rows is present. */
@@ -68,8 +76,24 @@ final class ChangeRows {
       committedAt.appendLong(micros);
       commitId.appendLong(logIndex);
       appendValues.accept(pair);
-      count++;
+      if (isBatchFull()) {
+        flush();
+      }
     }
+  }
+
+  private boolean isBatchFull() {
+    long bytes = 0;
+    for (ColumnBuilder column : values) {
+      bytes += column.sizeBytes();
+    }
+    return change.size() == Batch.TARGET_ROWS || bytes >= Batch.TARGET_BYTES;
+  }
+
+  private void flush() {
+    int size = change.size();
+    gathered.add(
+        Batch.of(size, columns.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new)));
   }
 
   /** The deletes, and then the updates and inserts. */
@@ -130,16 +154,25 @@ final class ChangeRows {
     return column.isHidden() ? -1 : source.columnOrdinal(column.name());
   }
 
-  int count() {
-    return count;
+  long count() {
+    return gathered.size() + change.size();
   }
 
-  Batch build() {
-    List<ColumnVector> columns = new ArrayList<>();
-    columns.add(change.build());
-    columns.add(committedAt.build());
-    columns.add(commitId.build());
-    values.forEach(builder -> columns.add(builder.build()));
-    return Batch.of(count, columns.toArray(ColumnVector[]::new));
+  /** All changes. Closing the cursor frees them. */
+  BatchCursor finish() {
+    flush();
+    BatchCursor rows = gathered.read();
+    return new BatchCursor() {
+      @Override
+      public @Nullable Batch next() {
+        return rows.next();
+      }
+
+      @Override
+      public void close() {
+        rows.close();
+        gathered.close();
+      }
+    };
   }
 }

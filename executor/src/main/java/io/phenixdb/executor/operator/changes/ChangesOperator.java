@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
-import io.phenixdb.executor.operator.Slices;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -41,7 +40,7 @@ public final class ChangesOperator implements Operator {
 
   @Override
   public BatchCursor open(ExecutionContext context) {
-    ChangeRows rows = new ChangeRows(plan.table(), plan.asJson(), context);
+    ChangeRows rows = new ChangeRows(plan, context);
     if (arguments.get(0).value(context) instanceof Long since
         && arguments.get(1).value(context) instanceof Long after
         && arguments.get(2).value(context) instanceof Long waitMicros
@@ -64,7 +63,7 @@ public final class ChangesOperator implements Operator {
               });
       read(request, TimeUnit.MICROSECONDS.toNanos(waitMicros), rows, context);
     }
-    return new Slices(rows.build(), null);
+    return rows.finish();
   }
 
   private void read(

@@ -14,6 +14,7 @@ import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -368,7 +369,9 @@ public final class ChangeFeed implements AutoCloseable {
     }
 
     ByteReader content() {
-      return new ByteReader(content.toByteArray(), "the change feed at log index " + index);
+      return new ByteReader(
+          ByteBuffer.wrap(content.array(), 0, content.size()),
+          "the change feed at log index " + index);
     }
   }
 
