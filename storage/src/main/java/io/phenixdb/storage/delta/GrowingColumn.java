@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A column that one writer appends to while others read a prefix of it. The arrays double; a larger
- * one is published with release semantics after its content was copied, so a reader who knows how
- * many rows there are finds at least these in whatever array he loads. Rows are never changed.
+ * one is published with release semantics after its content was copied, so a reader that knows how
+ * many rows there are finds at least these in whatever array it loads. Rows are never changed.
  */
 final class GrowingColumn {
   private static final int MIN_ROWS = 16;

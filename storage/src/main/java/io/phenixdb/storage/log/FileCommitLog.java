@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commit log of a directory. Thread-safe.
  *
- * <p>Under {@link Durability#ON} a committer that finds the log idle writes and syncs himself;
- * those who come meanwhile share the next sync ({@link GroupWriter}). Under GROUP and OFF batches
- * are written and answered at once; a thread syncs after {@code groupMillis} (GROUP) or a second
- * (OFF). After a failed write or sync of the file nothing is acknowledged any more (58030).
+ * <p>Under {@link Durability#ON} a committer that finds the log idle writes and syncs it; those who
+ * come meanwhile share the next sync ({@link GroupWriter}). Under GROUP and OFF batches are written
+ * and answered at once; a thread syncs after {@code groupMillis} (GROUP) or a second (OFF). After a
+ * failed write or sync of the file nothing is acknowledged any more (58030).
  */
 public final class FileCommitLog implements CommitLog {
   /** Bytes after which a new file begins. */

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>{@link #enqueue} puts a batch into the queue; that fixes its place in the log.
  *   <li>{@link #await}: a thread that finds nobody writing takes the queue and writes and syncs it
- *       itself, so that a lone committer waits for the disk alone. Who finds somebody writing waits
- *       for his future.
+ *       itself, so that a lone committer waits for the disk alone. Other threads wait for their
+ *       futures.
  *   <li>Batches that came meanwhile are the next group. The writer wakes this class's own thread
  *       for them, which goes on as long as there are any.
  * </ol>

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Make durable: write the log, or leave it to who is writing it already, without a lock, so
  *       that many commits share a sync.
  *   <li>Apply, under the apply lock and in the order of the log: the thread that has made commits
- *       durable applies them for everybody. A committer sleeps once, until his commit is applied.
+ *       durable applies them for everybody. A committer sleeps once, until its commit is applied.
  * </ol>
  *
  * <p>Lock order: early rows, sequencer, apply.
@@ -371,8 +371,8 @@ public final class CommitSequencer {
   }
 
   /**
-   * Applies what is durable, unless somebody else is applying: that one looks again once he has
-   * given the lock back.
+   * Applies what is durable, unless another thread is applying. That one checks again after it has
+   * unlocked.
    */
   private void applyCompleted() {
     while (headIsDurable() && !applyLock.isHeldByCurrentThread() && applyLock.tryLock()) {

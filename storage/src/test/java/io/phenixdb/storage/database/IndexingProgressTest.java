@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a committer learns of the indexes that are built for him. */
+/** A commit reports the progress of its index builds. */
 class IndexingProgressTest {
   private static final int ROWS = 10_000;
   private static final TableDefinition TABLE =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The local file system. Stateless.
  *
  * <p>An interrupt of the calling thread would close a {@link FileChannel} and fail what it does,
- * and whoever commits does so on a thread of his own program. So reads and writes go through {@link
+ * and commits run on the application's threads. So reads and writes go through {@link
  * RandomAccessFile}, syncs and locks through {@link AsynchronousFileChannel}, which no interrupt
  * closes, and mappings through {@link UninterruptedMapping}.
  */

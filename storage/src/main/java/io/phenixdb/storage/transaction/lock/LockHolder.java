@@ -59,8 +59,7 @@ public final class LockHolder implements LockTable.Entry {
 
   /**
    * Says who drives the transaction from now on: a thread, or whatever stands for one thread of a
-   * client. Whoever waits cannot do anything else meanwhile, so a caller never waits for a
-   * transaction of his own.
+   * client. A caller never waits for one of its own transactions, because that would deadlock.
    */
   public void setCaller(Object driving) {
     caller = driving;

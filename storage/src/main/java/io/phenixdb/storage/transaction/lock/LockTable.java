@@ -66,8 +66,7 @@ public final class LockTable {
   /**
    * Takes a lock, waiting in line for those who have it.
    *
-   * @return false when the transaction has not got it, because the one who has it is driven by the
-   *     same caller, who would wait for himself
+   * @return false if the lock is held by another transaction of the same caller
    * @throws DatabaseException 40001 when others wait for this transaction in turn; what {@code
    *     wait} throws
    */

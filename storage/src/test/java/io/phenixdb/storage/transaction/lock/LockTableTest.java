@@ -196,7 +196,7 @@ class LockTableTest {
     LockHolder first = transaction("a");
     table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
     assertFalse(table.take(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp));
-    // Nor for somebody who waits for him.
+    // Nor for a transaction that waits for the same caller.
     LockHolder second = transaction("b");
     table.tryTake(OTHER_ROW, second, ACCESS_EXCLUSIVE);
     CompletableFuture<Boolean> waiting = waitFor(ROW, second);

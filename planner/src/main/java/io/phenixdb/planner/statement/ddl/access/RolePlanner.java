@@ -70,7 +70,7 @@ public final class RolePlanner {
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutRole(after)));
   }
 
-  /** Who may make roles may change those that are no superusers; everybody his own password. */
+  /** CREATEROLE may alter any role but a superuser. Every role may change its own password. */
   private void requireRight(RoleStatement.Clauses clauses, RoleDefinition before) {
     boolean ownPassword =
         !clauses.create()
