@@ -13,8 +13,6 @@ class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          // It takes a minute to import, which only PackageStructureTest does.
-          .withImportOption(location -> !location.contains("/GeneratedParser"))
           .importPackages("io.phenixdb.parser");
 
   @Test
