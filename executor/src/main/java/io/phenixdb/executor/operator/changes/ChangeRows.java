@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.changes;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.value.codec.DateTimes;
@@ -161,18 +162,6 @@ final class ChangeRows {
   /** All changes. Closing the cursor frees them. */
   BatchCursor finish() {
     flush();
-    BatchCursor rows = gathered.read();
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        return rows.next();
-      }
-
-      @Override
-      public void close() {
-        rows.close();
-        gathered.close();
-      }
-    };
+    return Cursors.closing(gathered.read(), gathered::close);
   }
 }
