@@ -6,11 +6,13 @@ import io.phenixdb.server.launch.Main;
 import io.phenixdb.torture.campaign.ChildProcess;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One server, or three nodes, in processes of their own. The owner closes them. */
 record Servers(
@@ -22,11 +24,16 @@ record Servers(
   private static final int START_SECONDS = 120;
 
   static Servers start(Path work, Soak.Options options) throws IOException, InterruptedException {
+    // The launcher gives this JVM the tuning flags of a server.
     List<String> flags =
-        List.of(
-            "-Xms" + options.heapMebibytes() + "m",
-            "-Xmx" + options.heapMebibytes() + "m",
-            "-XX:+ExitOnOutOfMemoryError");
+        Stream.concat(
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(flag -> flag.startsWith("-XX:")),
+                Stream.of(
+                    "-Xms" + options.heapMebibytes() + "m",
+                    "-Xmx" + options.heapMebibytes() + "m",
+                    "-XX:+ExitOnOutOfMemoryError"))
+            .toList();
     return options.shards() ? cluster(work, flags) : single(work, flags);
   }
 

@@ -139,10 +139,14 @@ public final class Soak {
 
   private void watch(Sampler sampler) throws InterruptedException {
     long start = System.nanoTime();
+    int printedFailures = 0;
     try {
       for (int count = 1; System.nanoTime() - start < options.length().toNanos(); count++) {
         Thread.sleep(Duration.ofSeconds(1));
         sampler.sample(timeline);
+        List<String> failures = tally.failures();
+        failures.stream().skip(printedFailures).forEach(out::println);
+        printedFailures = failures.size();
         if (count % REPORTED_SAMPLES == 0) {
           out.printf(
                   "%5d s: %s, failures %d%n",
