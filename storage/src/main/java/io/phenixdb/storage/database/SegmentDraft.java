@@ -1,19 +1,22 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.column.codec.BlockCodec;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
+import io.phenixdb.storage.runtime.memory.MemoryUse;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.heat.BlockHeat;
 import io.phenixdb.storage.table.segment.Segment;
 import io.phenixdb.storage.table.segment.SegmentWriter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment that is being written, with what else its rows bring along: how they were read, and as
- * far as wanted their values for the cache. Confined to one thread; the caller closes it.
+ * A segment that is being written. It keeps the read statistics of its blocks, and the first blocks
+ * themselves to warm the cache. Confined to one thread; the caller closes it.
  */
 final class SegmentDraft implements AutoCloseable {
   /** Encoded bytes at which a segment ends, whatever its rows. */
@@ -25,6 +28,7 @@ final class SegmentDraft implements AutoCloseable {
   private final SegmentWriter writer;
   private final List<CopiedRows> kept = new ArrayList<>();
   private final List<@Nullable BlockHeat> heats = new ArrayList<>();
+  private final MemoryPool.Account account = MemoryPool.OF_PROCESS.open(MemoryUse.SEGMENT_WRITES);
   private long keptBytes;
   private int rows;
 
@@ -48,9 +52,12 @@ final class SegmentDraft implements AutoCloseable {
     writer.addBlock(block.rowIds(), block.begins(), block.columns());
     heats.add(block.heat());
     rows += block.rowIds().length;
-    keptBytes -= RowSizes.bytes(block.columns(), 0, block.rowIds().length);
+    long bytes = Arrays.stream(block.columns()).mapToLong(BlockCodec::memoryBytes).sum();
+    keptBytes -= bytes;
     if (keptBytes > 0) {
       kept.add(block);
+      account.set(account.bytes() + bytes);
+      MemoryPool.OF_PROCESS.evict();
     }
   }
 
@@ -73,6 +80,7 @@ final class SegmentDraft implements AutoCloseable {
         segment.reads().restore(i, heat);
       }
     }
+    account.close(); // The cache counts the blocks from here on.
     for (int i = 0; i < kept.size(); i++) {
       CopiedRows block = kept.get(i);
       segment.warm(i, block.rowIds(), block.begins(), block.columns());
@@ -82,6 +90,7 @@ final class SegmentDraft implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    account.close();
     writer.close();
   }
 }

@@ -35,6 +35,9 @@ public final class MemoryPool {
   /** About what the program itself takes. */
   private static final long PROGRAM_BYTES = 24L << 20;
 
+  /** Batches stop growing at a heap of eight times this size. */
+  private static final long MAX_HEADROOM_BYTES = 512L << 20;
+
   private final long heapBytes;
   private final LongUnaryOperator measuredBeside;
   private final AtomicLongArray totals = new AtomicLongArray(MemoryUse.values().length);
@@ -133,13 +136,18 @@ public final class MemoryPool {
     return unevictableBytes() + bytes > heapBytes / 8 * 7;
   }
 
-  /** New rows count twice, because they are copied on their way into files. */
+  /**
+   * New rows count twice, because a checkpoint copies them. The caches also leave headroom for
+   * batches in flight: G1 needs contiguous free regions for their arrays, and otherwise falls back
+   * to full collections.
+   */
   private long roomOfCaches() {
     long others =
         Math.max(
             unevictableBytes() + usedBytes(MemoryUse.NEW_ROWS),
             measuredBeside.applyAsLong(usedBytes(MemoryUse.BLOCK_CACHE)));
-    return Math.max(limitBytes() - others, heapBytes / 16);
+    long headroom = Math.min(heapBytes / 8, MAX_HEADROOM_BYTES);
+    return Math.max(limitBytes() - headroom - others, heapBytes / 16);
   }
 
   /**

@@ -10,7 +10,8 @@ public enum MemoryUse {
   SEARCH_INDEXES("they stay"),
   SEGMENT_METADATA("it stays"),
   STATEMENTS("they spill, or fail with 53200"),
-  REQUESTS("large ones take turns");
+  REQUESTS("large ones take turns"),
+  SEGMENT_WRITES("they keep fewer blocks for the cache");
 
   private final String relief;
 

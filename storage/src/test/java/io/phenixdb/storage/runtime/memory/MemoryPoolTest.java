@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The division of a heap of 1,632 MiB, which leaves 1,200 MiB to the accounts. */
+/**
+ * The division of a heap of 1,632 MiB, which leaves 1,200 MiB to the accounts and 996 MiB to
+ * caches.
+ */
 class MemoryPoolTest {
   private static final long MIB = 1 << 20;
   private final MemoryPool pool = new MemoryPool(1_632 * MIB, _ -> 0);
@@ -37,22 +40,22 @@ class MemoryPoolTest {
     idle.forEach(cache -> cache.hold(MIB));
     Cache first = new Cache();
     Cache second = new Cache();
-    assertEquals(1_100, first.fill());
-    assertEquals(550, second.fill());
-    assertEquals(550, first.mebibytes());
+    assertEquals(896, first.fill());
+    assertEquals(448, second.fill());
+    assertEquals(448, first.mebibytes());
     second.account.close();
-    assertEquals(1_100, first.fill());
+    assertEquals(896, first.fill());
     assertEquals(100, idle.stream().mapToLong(Cache::mebibytes).sum());
   }
 
   @Test
   void pressureFirstEvictsThenSpillsThenRefuses() {
     Cache cache = new Cache();
-    assertEquals(1_200, cache.fill());
+    assertEquals(996, cache.fill());
     try (MemoryPool.Account statements = pool.open(MemoryUse.STATEMENTS)) {
       statements.set(700 * MIB);
       pool.evict();
-      assertEquals(500, cache.mebibytes());
+      assertEquals(296, cache.mebibytes());
       assertTrue(pool.hasRoom(500 * MIB));
       statements.set(1_200 * MIB);
       pool.evict();
@@ -60,6 +63,6 @@ class MemoryPoolTest {
       assertFalse(pool.hasRoom(1) || pool.isExhausted(204 * MIB));
       assertTrue(pool.isExhausted(205 * MIB));
     }
-    assertEquals(1_200, cache.fill());
+    assertEquals(996, cache.fill());
   }
 }
