@@ -17,15 +17,12 @@ import io.phenixdb.storage.log.effects.RowMove;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.NamedCommits;
-import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.table.state.TimestampSource;
 import io.phenixdb.storage.tier.encryption.SchemaKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -59,8 +56,7 @@ public final class CommitSequencer {
   private final ReentrantLock earlyRowsLock = new ReentrantLock(true);
 
   private final ReentrantLock sequencerLock = new ReentrantLock();
-  private final ReentrantLock applyLock = new ReentrantLock();
-  private final Queue<InFlight> inFlight = new ConcurrentLinkedQueue<>();
+  private final CommitApplier applier;
 
   /** Used under the sequencer's lock alone, like the validator. */
   private final WritesInFlight writesInFlight = new WritesInFlight();
@@ -71,8 +67,7 @@ public final class CommitSequencer {
   private final RecentLocks recentLocks = new RecentLocks();
   private final LockRules lockRules;
   private final CommitValidator validator;
-  private volatile @Nullable DatabaseException broken;
-  private volatile @Nullable DatabaseException unapplied;
+
   private volatile BiConsumer<LogPosition, RowBoundaries> alignments = (position, rows) -> {};
 
   private final LongAdder commits = new LongAdder();
@@ -88,6 +83,7 @@ public final class CommitSequencer {
       DatabaseState state, CommitLog log, TimestampSource timestamps, SchemaKeys schemaKeys) {
     this.state = state;
     this.log = log;
+    this.applier = new CommitApplier(log);
     this.schemaKeys = schemaKeys;
     this.timestamps = timestamps;
     this.effectsBuilder = new EffectsBuilder(state);
@@ -219,10 +215,7 @@ public final class CommitSequencer {
 
   /** The validator, brought up to date; raises the error of a sequencer that is broken. */
   CommitValidator validator() {
-    DatabaseException failed = broken;
-    if (failed != null) {
-      throw failed;
-    }
+    applier.requireIntact();
     writesInFlight.forgetApplied();
     if (!recentLocks.isEmpty()) {
       recentLocks.forgetUntil(state.snapshots().oldest(state.published().timestamp()));
@@ -316,32 +309,7 @@ public final class CommitSequencer {
   }
 
   void add(InFlight flight) {
-    if (log.isShared()) {
-      flight.told = flight.done.copy();
-    }
-    if (applyAtOnce(flight)) {
-      return;
-    }
-    inFlight.add(flight);
-    var unused = flight.future.whenComplete((position, error) -> applyCompleted());
-  }
-
-  /** Applies a record without the queue if it is durable already and nothing is before it. */
-  private boolean applyAtOnce(InFlight flight) {
-    // The queue stays empty, because the caller holds the sequencer's lock.
-    if (!flight.future.isDone()
-        || !inFlight.isEmpty()
-        || applyLock.isHeldByCurrentThread()
-        || !applyLock.tryLock()) {
-      return false;
-    }
-    try {
-      apply(flight);
-    } finally {
-      applyLock.unlock();
-      boolean unused = flight.done.complete(null);
-    }
-    return true;
+    applier.add(flight);
   }
 
   /**
@@ -370,112 +338,15 @@ public final class CommitSequencer {
     }
   }
 
-  /**
-   * Applies what is durable, unless another thread is applying. That one checks again after it has
-   * unlocked.
-   */
-  private void applyCompleted() {
-    while (headIsDurable() && !applyLock.isHeldByCurrentThread() && applyLock.tryLock()) {
-      try {
-        while (headIsDurable()) {
-          applyHead();
-        }
-      } finally {
-        applyLock.unlock();
-      }
-    }
-  }
-
-  private boolean headIsDurable() {
-    InFlight head = inFlight.peek();
-    return head != null && head.future.isDone();
-  }
-
-  /** Gives the apply lock back; for those who found it taken meanwhile, this thread must care. */
-  private void unlockApply() {
-    applyLock.unlock();
-    applyCompleted();
-  }
-
-  /**
-   * Applies the oldest commit in flight. Whoever calls this may do it for another thread: what goes
-   * wrong is kept for the commit's own thread.
-   */
-  private void applyHead() {
-    InFlight head = inFlight.element();
-    // A log that has failed refuses a later batch at once, while this one still waits.
-    log.await(head.future, head.durability);
-    try {
-      apply(head);
-    } finally {
-      inFlight.remove();
-      boolean unused = head.done.complete(null);
-    }
-  }
-
-  /** Applies a record whose future is complete; the caller holds the apply lock. */
-  private void apply(InFlight flight) {
-    flight.room.release();
-    try {
-      if (broken == null && !flight.future.isCompletedExceptionally()) {
-        flight.effect.accept(flight.future.join());
-      } else if (broken == null && flight.distributed) {
-        broken = inDoubt(flight.logFailure());
-      }
-    } catch (RuntimeException | Error e) {
-      DatabaseException unused = breakOff(e);
-    } finally {
-      flight.failure = broken;
-    }
-  }
-
-  /** Some shards may have logged a commit: recovery decides on it, and on all that follows it. */
-  private static DatabaseException inDoubt(DatabaseException cause) {
-    return new DatabaseException(
-        SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
-        "a commit across shards is in doubt (%s); its shards take no more commits until the database is opened again, which commits it on all of them or on none"
-            .formatted(cause.getMessage()),
-        cause);
-  }
-
-  /** Something is in the log but not in memory: only a replay can bring both together. */
-  private DatabaseException breakOff(Throwable cause) {
-    DatabaseException failed =
-        new DatabaseException(
-            cause instanceof DatabaseException known ? known.state() : SqlState.INTERNAL_ERROR,
-            "a commit could not be applied ("
-                + cause
-                + "); open the database again to recover it from the log",
-            cause);
-    broken = failed;
-    unapplied = failed;
-    return failed;
-  }
-
-  /** A commit in flight may depend on a shard that is unavailable, so that wait is bounded. */
   private void drainForValidation() {
-    for (InFlight flight : inFlight) {
-      if (flight.prepared && !QuorumWait.completes(flight.future, QuorumWait.LIMIT_MILLIS)) {
-        throw QuorumWait.unavailable("an earlier commit across shards");
-      }
-    }
+    applier.awaitPrepared();
     drain();
   }
 
   /** Applies all commits in flight; the caller holds the sequencer's lock. */
   private void drain() {
     assert sequencerLock.isHeldByCurrentThread();
-    for (InFlight flight : inFlight) {
-      log.await(flight.future, flight.durability);
-    }
-    applyLock.lock();
-    try {
-      while (!inFlight.isEmpty()) {
-        applyHead();
-      }
-    } finally {
-      unlockApply();
-    }
+    applier.drain();
     writesInFlight.forgetApplied();
   }
 
@@ -489,10 +360,7 @@ public final class CommitSequencer {
     sequencerLock.lock();
     try {
       drain();
-      DatabaseException failed = broken;
-      if (failed != null) {
-        throw failed;
-      }
+      applier.requireIntact();
       return action.get();
     } finally {
       sequencerLock.unlock();
@@ -521,12 +389,12 @@ public final class CommitSequencer {
 
   /** Why nothing can be committed until the database is opened again, or null. */
   public @Nullable DatabaseException broken() {
-    return broken;
+    return applier.broken();
   }
 
   /** Why this engine lacks a commit that other shards may have applied, or null. */
   @Nullable DatabaseException unapplied() {
-    return unapplied;
+    return applier.unapplied();
   }
 
   /** Whom to tell of chunks that are final, and of the place in the log from where on they are. */
@@ -586,35 +454,25 @@ public final class CommitSequencer {
               try {
                 effect.accept(position);
               } catch (RuntimeException | Error e) {
-                throw breakOff(e);
+                throw applier.breakOff(e);
               }
               return position;
             }));
   }
 
-  /** Lets those go who wait for commits of which nobody can say what will become of them. */
+  /** Releases the threads that wait for commits whose outcome is unknown. */
   public void giveUpWaiting() {
-    inFlight.forEach(flight -> flight.told.complete(null));
+    applier.giveUpWaiting();
   }
 
   /** Runs an action between two applies. */
   public <T> T betweenApplies(Supplier<T> action) {
-    applyLock.lock();
-    try {
-      return action.get();
-    } finally {
-      unlockApply();
-    }
+    return applier.betweenApplies(action);
   }
 
   /** The same without a result. */
   public void runBetweenApplies(Runnable action) {
-    applyLock.lock();
-    try {
-      action.run();
-    } finally {
-      unlockApply();
-    }
+    applier.runBetweenApplies(action);
   }
 
   long commits() {
