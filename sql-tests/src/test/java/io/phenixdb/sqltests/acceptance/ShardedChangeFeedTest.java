@@ -225,4 +225,38 @@ class ShardedChangeFeedTest {
               .getSQLState());
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rowsOfALargeCommitArePairedInAnyOrder(boolean sharded) throws Exception {
+    try (Connection connection = open(true)) {
+      Answers.run(
+          connection,
+          "CREATE TABLE t (id INT, part TEXT, n INT, pad TEXT, PRIMARY KEY (part, id))");
+      if (sharded) {
+        Answers.run(connection, ADD, DISTRIBUTE);
+      }
+      String fill =
+          "INSERT INTO t SELECT x / 2, 'p' || mod(x, 2), %s, repeat('.', mod(x, 997)) FROM generate_series(%s) g(x) ORDER BY md5(x || '%1$s')";
+      Answers.run(
+          connection,
+          fill.formatted("x", "1, 9000"),
+          "BEGIN",
+          "DELETE FROM t",
+          fill.formatted("-x", "2001, 10000"),
+          "COMMIT",
+          "SET work_mem = '64kB'");
+      assertEquals("INSERT 9000;DELETE 2000;INSERT 1000;UPDATE 7000;", summary(connection, "'t'"));
+      assertEquals(
+          List.of("7000 | "),
+          Answers.rows(
+              connection,
+              "SELECT count(*) FROM TABLE(CHANGES(ARRAY['t'])) WHERE '-' || (old_row ->> 'n') = (new_row ->> 'n')"));
+      assertEquals(
+          List.of("DELETE | 2000 | "),
+          Answers.rows(
+              connection,
+              "SELECT change, max(n) FROM (SELECT * FROM TABLE(CHANGES('t')) LIMIT 2000 OFFSET 9000) c GROUP BY change"));
+    }
+  }
 }

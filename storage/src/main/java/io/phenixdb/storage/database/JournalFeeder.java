@@ -30,6 +30,7 @@ import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import io.phenixdb.storage.transaction.journal.AuditTrail;
 import io.phenixdb.storage.transaction.journal.ChangeFeed;
 import io.phenixdb.storage.transaction.journal.FedTable;
+import io.phenixdb.storage.transaction.journal.UninterruptibleCall;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -395,7 +396,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     if (fedIndex < position.index()) {
       throw new DatabaseException(
           SqlState.INTERNAL_ERROR,
-          "the journal stands at log index " + fedIndex + " and cannot reach " + position.index());
+          "the journal is at log index " + fedIndex + " and cannot reach " + position.index());
     }
     JournalQueues to = queues();
     if (to.feed() != null) {

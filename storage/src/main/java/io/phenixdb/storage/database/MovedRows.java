@@ -3,11 +3,11 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Recognizes a commit of the rebalancer in the change feeds of its shards. Stateless. */
 final class MovedRows {
@@ -15,20 +15,24 @@ final class MovedRows {
 
   /** The rows that have arrived on one shard, in the order in which they left their source. */
   private static final class Arrivals {
-    private final Deque<ChangedRows> batches;
+    private final Iterator<ChangedRows> batches;
+    private @Nullable ChangedRows batch;
     private int next;
 
     Arrivals(TableChanges part) {
-      this.batches = new ArrayDeque<>(part.added());
+      this.batches = part.added().iterator();
     }
 
     /** Consumes the next row if it equals a removed one. */
     boolean take(ChangedRows removed, int row) {
-      while (!batches.isEmpty() && next == batches.getFirst().rows().size()) {
-        batches.remove();
+      while (batch == null || next == batch.rows().size()) {
+        if (!batches.hasNext()) {
+          return false;
+        }
+        batch = batches.next();
         next = 0;
       }
-      if (batches.isEmpty() || !areEqual(removed, row, batches.getFirst(), next)) {
+      if (!areEqual(removed, row, batch, next)) {
         return false;
       }
       next++;

@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -106,8 +107,8 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
   private static TableChanges merged(List<TableChanges> parts) {
     return new TableChanges(
         parts.getFirst().tableId(),
-        parts.stream().flatMap(part -> part.removed().stream()).toList(),
-        parts.stream().flatMap(part -> part.added().stream()).toList());
+        LazyBatches.concat(parts.stream().map(TableChanges::removed).toList()),
+        LazyBatches.concat(parts.stream().map(TableChanges::added).toList()));
   }
 
   /**

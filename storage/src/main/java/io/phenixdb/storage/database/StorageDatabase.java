@@ -59,6 +59,7 @@ import io.phenixdb.storage.tier.remote.RemotePlaces;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import io.phenixdb.storage.transaction.journal.ClosedJournalCheck;
+import io.phenixdb.storage.transaction.journal.UninterruptibleCall;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -405,7 +406,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   /** Lets vector indexes and graphs take up what is new. */
   void maintainIndexes() {
-    state.followers().maintain();
+    state.followers().maintain(transactions.pacer());
     parts.depot().giveWay(); // They may have grown.
   }
 

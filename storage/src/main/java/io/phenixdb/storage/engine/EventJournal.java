@@ -82,13 +82,11 @@ public interface EventJournal {
     void commit(long logIndex, long timestamp, TableChanges changes);
   }
 
-  /** Rows that a commit removed from a table, as they were, and those that it added. */
-  record TableChanges(long tableId, List<ChangedRows> removed, List<ChangedRows> added) {
-    public TableChanges {
-      removed = List.copyOf(removed);
-      added = List.copyOf(added);
-    }
-  }
+  /**
+   * Rows that a commit removed from a table, as they were, and those that it added. The lists are
+   * unmodifiable. Those of a large commit read a batch on each access, and must not be copied.
+   */
+  record TableChanges(long tableId, List<ChangedRows> removed, List<ChangedRows> added) {}
 
   /**
    * Rows.

@@ -1,15 +1,13 @@
 package io.phenixdb.executor.operator.changes;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
+import io.phenixdb.executor.operator.changes.ChangePairs.Change;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -18,12 +16,9 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gathers changes as rows. A row removed and one added by the same commit with the same primary key
@@ -35,7 +30,7 @@ final class ChangeRows {
   private static final int COUNTER_BITS = 20;
 
   private final TableDefinition table;
-  private final boolean asJson;
+  private final PhysicalPlan.Changes plan;
   private final TextOutput output;
   private final ExecutionContext context;
   private final ColumnBuilder change = new ColumnBuilder(DataType.VARCHAR);
@@ -48,11 +43,11 @@ final class ChangeRows {
 
   ChangeRows(PhysicalPlan.Changes plan, ExecutionContext context) {
     this.table = plan.table();
-    this.asJson = plan.asJson();
+    this.plan = plan;
     this.context = context;
     this.output = TextOutput.postgres(context.zone());
     List<DataType> types =
-        asJson
+        plan.asJson()
             ? List.of(DataType.VARCHAR, DataType.VARCHAR, DataType.JSON, DataType.JSON)
             : table.columns().stream().map(ColumnDefinition::type).toList();
     types.forEach(type -> values.add(new ColumnBuilder(type)));
@@ -61,26 +56,23 @@ final class ChangeRows {
         new MaterializedRows(plan, columns.stream().map(ColumnBuilder::type).toList(), context);
   }
 
-  /** One change. At least one of its rows is present. */
-  private record Pair(@Nullable ChangedRow before, @Nullable ChangedRow after) {
-    String kind() {
-      return before == null ? "INSERT" : after == null ? "DELETE" : "UPDATE";
-    }
-  }
-
   void add(TableDefinition source, long logIndex, long timestamp, TableChanges changes) {
     long micros = DateTimes.toLocal((timestamp >> COUNTER_BITS) * 1_000, context.zone());
-    Consumer<Pair> appendValues =
-        asJson ? pair -> appendJson(source, pair) : columnAppender(source);
-    for (Pair pair : pairs(source, changes)) {
-      change.appendString(pair.kind());
-      committedAt.appendLong(micros);
-      commitId.appendLong(logIndex);
-      appendValues.accept(pair);
-      if (isBatchFull()) {
-        flush();
-      }
-    }
+    Consumer<Change> appendValues =
+        plan.asJson() ? pair -> appendJson(source, pair) : columnAppender(source);
+    new ChangePairs(plan, source, output, context)
+        .forEach(
+            changes,
+            pair -> {
+              change.appendString(pair.kind().name());
+              committedAt.appendLong(micros);
+              commitId.appendLong(logIndex);
+              appendValues.accept(pair);
+              if (isBatchFull()) {
+                context.checkCancelled();
+                flush();
+              }
+            });
   }
 
   private boolean isBatchFull() {
@@ -97,45 +89,20 @@ final class ChangeRows {
         Batch.of(size, columns.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new)));
   }
 
-  /** The deletes, and then the updates and inserts. */
-  private static List<Pair> pairs(TableDefinition source, TableChanges changes) {
-    KeyDefinition key = source.primaryKey();
-    List<Pair> pairs = new ArrayList<>();
-    Map<List<Object>, ChangedRow> removed = new LinkedHashMap<>();
-    for (ChangedRow row : ChangedRow.of(source, changes.removed())) {
-      // Rows from before the key was added may have equal keys.
-      if (key == null || removed.putIfAbsent(row.key(key), row) != null) {
-        pairs.add(new Pair(row, null));
-      }
-    }
-    List<Pair> added = new ArrayList<>();
-    for (ChangedRow row : ChangedRow.of(source, changes.added())) {
-      added.add(new Pair(key == null ? null : removed.remove(row.key(key)), row));
-    }
-    removed.values().forEach(row -> pairs.add(new Pair(row, null)));
-    pairs.addAll(added);
-    return pairs;
-  }
-
-  private void appendJson(TableDefinition source, Pair pair) {
+  private void appendJson(TableDefinition source, Change pair) {
     values.get(0).appendString(source.name().schema());
     values.get(1).appendString(source.name().name());
-    appendJson(source, pair.before(), values.get(2));
-    appendJson(source, pair.after(), values.get(3));
+    values.get(2).appendStringOrNull(pair.before());
+    values
+        .get(3)
+        .appendStringOrNull(
+            pair.kind() == ChangePairs.Kind.DELETE ? null : pair.row().json(source, output));
   }
 
-  private void appendJson(TableDefinition source, @Nullable ChangedRow row, ColumnBuilder to) {
-    if (row == null) {
-      to.appendNull();
-    } else {
-      to.appendString(row.json(source, output));
-    }
-  }
-
-  private Consumer<Pair> columnAppender(TableDefinition source) {
+  private Consumer<Change> columnAppender(TableDefinition source) {
     int[] ordinals = IntStream.range(0, values.size()).map(i -> ordinalIn(source, i)).toArray();
     return pair -> {
-      ChangedRow row = requireNonNull(pair.after() == null ? pair.before() : pair.after());
+      ChangedRow row = pair.row();
       for (int i = 0; i < ordinals.length; i++) {
         ColumnVector column = ordinals[i] < 0 ? null : row.columns()[ordinals[i]];
         if (column == null) {

@@ -5,15 +5,13 @@ import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param columns by their ordinal in the current table, with null for one that was added later
  */
 record ChangedRow(@Nullable ColumnVector[] columns, int index) {
-  static List<ChangedRow> of(TableDefinition table, List<ChangedRows> batches) {
-    List<ChangedRow> rows = new ArrayList<>();
-    for (ChangedRows batch : batches) {
-      @Nullable ColumnVector[] columns = columns(table, batch);
-      for (int index = 0; index < batch.rows().size(); index++) {
-        rows.add(new ChangedRow(columns, index));
-      }
-    }
-    return rows;
+  /** The rows of some batches, of which it holds one at a time. */
+  static Iterable<ChangedRow> of(TableDefinition table, List<ChangedRows> batches) {
+    return () ->
+        batches.stream()
+            .<ChangedRow>mapMulti((batch, rows) -> {
+              @Nullable ColumnVector[] columns = columns(table, batch);
+              for (int index = 0; index < batch.rows().size(); index++) {
+                rows.accept(new ChangedRow(columns, index));
+              }
+            })
+            .iterator();
   }
 
   private static @Nullable ColumnVector[] columns(TableDefinition table, ChangedRows batch) {
@@ -48,16 +48,13 @@ record ChangedRow(@Nullable ColumnVector[] columns, int index) {
     return columns;
   }
 
-  /** The values of a key, in a form that {@code equals} compares. */
-  List<Object> key(KeyDefinition key) {
-    List<Object> values = new ArrayList<>();
-    for (int ordinal : key.columns()) {
-      ColumnVector column = columns[ordinal];
-      Object value = column == null ? null : BoxedValues.get(column, index);
-      values.add(
-          value == null ? "" : value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
+  /** A text that is equal for rows with the same primary key. */
+  String key(TableDefinition table, TextOutput output) {
+    StringBuilder key = new StringBuilder();
+    for (int ordinal : Objects.requireNonNull(table.primaryKey()).columns()) {
+      appendValue(table, ordinal, output, key);
     }
-    return values;
+    return key.toString();
   }
 
   /** An object with the text of each value, which unlike a JSON value is exact for all types. */
@@ -70,15 +67,21 @@ record ChangedRow(@Nullable ColumnVector[] columns, int index) {
       }
       JsonText.quote(json.append(json.length() > 1 ? ", " : ""), column.name());
       json.append(": ");
-      if (columns[i] instanceof ColumnVector values
-          && BoxedValues.get(values, index) instanceof Object value) {
-        // The labels of an enum may have changed since the commit.
-        DataType type = column.type().kind() == TypeKind.ENUM ? column.type() : values.type();
-        JsonText.quote(json, ValueText.of(type, value, output));
-      } else {
-        json.append("null");
-      }
+      appendValue(table, i, output, json);
     }
     return json.append('}').toString();
+  }
+
+  private void appendValue(
+      TableDefinition table, int ordinal, TextOutput output, StringBuilder json) {
+    if (columns[ordinal] instanceof ColumnVector values
+        && BoxedValues.get(values, index) instanceof Object value) {
+      // The labels of an enum may have changed since the commit.
+      DataType current = table.columns().get(ordinal).type();
+      DataType type = current.kind() == TypeKind.ENUM ? current : values.type();
+      JsonText.quote(json, ValueText.of(type, value, output));
+    } else {
+      json.append("null");
+    }
   }
 }

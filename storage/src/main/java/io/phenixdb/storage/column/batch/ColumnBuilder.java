@@ -148,6 +148,15 @@ public final class ColumnBuilder {
     appendBytes(stored, 0, stored.length);
   }
 
+  /** As {@link #appendString}, or {@link #appendNull} for null. */
+  public void appendStringOrNull(@Nullable String value) {
+    if (value == null) {
+      appendNull();
+    } else {
+      appendString(value);
+    }
+  }
+
   /** Appends a copy of {@code dimension} components to a VECTOR column. */
   public void appendVector(float[] source, int start) {
     ensureVector();

@@ -26,6 +26,8 @@ import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
+import io.phenixdb.storage.runtime.schedule.PacedTasks;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.ColumnVectors;
 import io.phenixdb.storage.table.TableScan;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
@@ -66,7 +69,7 @@ public final class IndexFollowers {
   private final Map<DerivedIndex, Long> inTheMaking = new ConcurrentHashMap<>();
 
   /** Held while an index is maintained, so that it is not closed meanwhile. */
-  private final Object maintenance = new Object();
+  private final ReentrantLock maintenance = new ReentrantLock(true);
 
   IndexFollowers(
       DerivedIndexFactory factory,
@@ -243,7 +246,7 @@ public final class IndexFollowers {
       if (e.state() != SqlState.DATA_CORRUPTED) {
         throw e;
       }
-      LOGGER.warn("{} is built anew: {}", plan.name(), e.getMessage());
+      LOGGER.warn("{} is rebuilt: {}", plan.name(), e.getMessage());
       if (!rows.complete) {
         index.close();
         return build(plan, timestamp);
@@ -405,18 +408,18 @@ public final class IndexFollowers {
   }
 
   /** Background work of all indexes. */
-  public void maintain() {
+  public void maintain(Pacer pacer) {
     RuntimeException failure = null;
     for (Long id : List.copyOf(indexes.keySet())) {
-      synchronized (maintenance) {
-        DerivedIndex index = indexes.get(id);
-        try {
-          if (index != null) {
-            maintain(index);
-          }
-        } catch (RuntimeException e) {
-          failure = e; // The other indexes have their turn first.
+      maintenance.lock();
+      try {
+        if (indexes.get(id) instanceof DerivedIndex index) {
+          PacedTasks.run(pacer, () -> !maintenance.hasQueuedThreads(), () -> maintain(index));
         }
+      } catch (RuntimeException e) {
+        failure = e; // The other indexes have their turn first.
+      } finally {
+        maintenance.unlock();
       }
     }
     if (failure != null) {
@@ -448,8 +451,11 @@ public final class IndexFollowers {
   }
 
   private void close(DerivedIndex index) {
-    synchronized (maintenance) {
+    maintenance.lock();
+    try {
       index.close();
+    } finally {
+      maintenance.unlock();
     }
   }
 

@@ -13,8 +13,8 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
+import io.phenixdb.storage.transaction.journal.FeedCommit.Header;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -87,12 +88,11 @@ public final class ChangeFeed implements AutoCloseable {
     Gap gap = new Gap(0, 0);
 
     boolean see(ByteReader in) {
-      long index = in.getLong();
-      long timestamp = in.getLong();
-      int part = in.getInt();
-      if (in.getByte() == 1) {
-        if (part == 0 && in.getVarLong() == 1 && in.getVarLong() == GAP_TABLE) {
-          gap = new Gap(index, timestamp);
+      Header header = Header.read(in);
+      long index = header.logIndex();
+      if (header.last()) {
+        if (header.part() == 0 && in.getVarLong() == 1 && in.getVarLong() == GAP_TABLE) {
+          gap = new Gap(index, header.timestamp());
         }
         unordered |= index <= last;
         last = Math.max(last, index);
@@ -271,21 +271,15 @@ public final class ChangeFeed implements AutoCloseable {
   public synchronized @Nullable Long completeAfter() {
     if (completeAfter == null) {
       Pieces pieces = new Pieces();
-      queue.read((_, in) -> {
-        long index = in.getLong();
-        long timestamp = in.getLong();
-        int part = in.getInt();
-        boolean last = in.getByte() == 1;
-        if (part == 0) {
-          pieces.begin(index);
-        }
-        if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
-          ByteReader content = pieces.content();
-          var unused = new FeedContent().read(content);
-          completeAfter = content.remaining() == 0 ? timestamp : content.getLong();
-        }
-        return completeAfter == null;
-      });
+      queue.readFrom(
+          JournalQueue.Place.START,
+          (place, in) -> {
+            Header header = Header.read(in);
+            if (pieces.add(header, place, in) instanceof FeedContent.Decoded commit) {
+              completeAfter = Objects.requireNonNullElse(commit.previous(), header.timestamp());
+            }
+            return completeAfter == null;
+          });
     }
     return completeAfter == null ? null : Math.max(completeAfter, gap.timestamp());
   }
@@ -301,8 +295,8 @@ public final class ChangeFeed implements AutoCloseable {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "commit "
               + index
-              + " is not in the change feed, so changes behind it may be missing: it is older than"
-              + " journal_keep_days or the start of the feed, or of another database; go on behind commit 0 for all that is kept");
+              + " is not in the change feed, so later changes may be missing: it is older than"
+              + " journal_keep_days or the start of the feed, or of another database; position 0 resumes from the oldest retained change");
     }
   }
 
@@ -313,15 +307,14 @@ public final class ChangeFeed implements AutoCloseable {
     Map.Entry<Long, JournalQueue.Place> mark =
         unordered ? null : known.floorEntry(seeksByTime ? fromTimestamp - 1 : request.afterIndex());
     long[] unmarkedBytes = {0};
-    FeedContent decoder = new FeedContent();
+
     queue.readFrom(
         mark == null ? JournalQueue.Place.START : mark.getValue(),
         (place, in) -> {
-          long index = in.getLong();
-          long timestamp = in.getLong();
-          int part = in.getInt();
-          boolean last = in.getByte() == 1;
-          if (part == 0 && unmarkedBytes[0] >= BYTES_A_MARK) {
+          Header header = Header.read(in);
+          long index = header.logIndex();
+          long timestamp = header.timestamp();
+          if (header.part() == 0 && unmarkedBytes[0] >= BYTES_A_MARK) {
             unmarkedBytes[0] = 0;
             long key = seeksByTime ? timestamp : index;
             if (known.ceilingKey(key) == null) {
@@ -333,11 +326,8 @@ public final class ChangeFeed implements AutoCloseable {
               || index <= Math.max(request.afterIndex(), gap.logIndex())) {
             return true;
           }
-          if (part == 0) {
-            pieces.begin(index);
-          }
-          if (pieces.add(index, part, in.getBytes(in.remaining())) && last) {
-            for (TableChanges table : decoder.read(pieces.content())) {
+          if (pieces.add(header, place, in) instanceof FeedContent.Decoded commit) {
+            for (TableChanges table : commit.tables()) {
               if (request.tableIds().contains(table.tableId())) {
                 consumer.commit(index, timestamp, table);
               }
@@ -347,31 +337,17 @@ public final class ChangeFeed implements AutoCloseable {
         });
   }
 
-  /** The parts of a commit so far. */
-  private static final class Pieces {
-    private ByteWriter content = new ByteWriter(4096);
-    private long index;
-    private int next;
+  /** Puts entries together to commits. */
+  private final class Pieces {
+    private final FeedContent decoder = new FeedContent();
+    private @Nullable FeedCommit commit;
 
-    void begin(long logIndex) {
-      index = logIndex;
-      next = 0;
-      content.clear();
-    }
-
-    boolean add(long logIndex, int part, byte[] bytes) {
-      if (logIndex != index || part != next) {
-        return false;
+    /** Returns the commit that an entry completes, or null. */
+    FeedContent.@Nullable Decoded add(Header header, JournalQueue.Place place, ByteReader content) {
+      if (header.part() == 0) {
+        commit = new FeedCommit(queue, header.logIndex());
       }
-      content.putBytes(bytes, 0, bytes.length);
-      next++;
-      return true;
-    }
-
-    ByteReader content() {
-      return new ByteReader(
-          ByteBuffer.wrap(content.array(), 0, content.size()),
-          "the change feed at log index " + index);
+      return commit != null && commit.add(header, place, content) ? decoder.read(commit) : null;
     }
   }
 

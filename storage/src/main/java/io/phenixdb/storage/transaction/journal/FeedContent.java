@@ -13,39 +13,55 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes the tables of a commit in the {@link ChangeFeed}. Confined to one thread. */
 final class FeedContent {
   /** By their JSON, which costs more to parse than a row. */
   private final Map<String, DataType> types = new HashMap<>();
 
-  List<TableChanges> read(ByteReader in) {
+  /**
+   * A decoded commit.
+   *
+   * @param previous the timestamp of the shard's commit before it; null without shards
+   */
+  record Decoded(List<TableChanges> tables, @Nullable Long previous) {}
+
+  Decoded read(FeedCommit commit) {
+    FeedCommit.Cursor in = commit.new Cursor(0);
     List<TableChanges> tables = new ArrayList<>();
-    int count = in.getCount(3);
-    for (int i = 0; i < count; i++) {
-      long tableId = in.getVarLong();
-      List<ChangedRows> removed = readBatches(in);
-      tables.add(new TableChanges(tableId, removed, readBatches(in)));
+    for (long left = in.read(ByteReader::getVarLong); left != 0; left--) {
+      long tableId = in.read(ByteReader::getVarLong);
+      List<ChangedRows> removed = readBatches(commit, in);
+      tables.add(new TableChanges(tableId, removed, readBatches(commit, in)));
     }
-    return tables;
+    return new Decoded(tables, in.isAtEnd() ? null : in.read(ByteReader::getLong));
   }
 
-  private List<ChangedRows> readBatches(ByteReader in) {
-    List<ChangedRows> batches = new ArrayList<>();
-    int count = in.getCount(2);
-    for (int i = 0; i < count; i++) {
-      int rows = Math.toIntExact(in.getVarLong());
-      int width = in.getCount(2);
-      int[] ids = new int[width];
-      ColumnVector[] columns = new ColumnVector[width];
-      for (int column = 0; column < width; column++) {
-        ids[column] = (int) in.getVarLong();
-        DataType type = types.computeIfAbsent(in.getString(), FeedContent::parseType);
-        columns[column] = ColumnCodec.read(type, rows, in);
-      }
-      batches.add(new ChangedRows(ids, Batch.of(rows, columns)));
+  /** Keeps the batches of a small commit, and only the offsets of those of a large one. */
+  private List<ChangedRows> readBatches(FeedCommit commit, FeedCommit.Cursor in) {
+    List<Supplier<ChangedRows>> batches = new ArrayList<>();
+    for (long left = in.read(ByteReader::getVarLong); left != 0; left--) {
+      long start = in.offset();
+      ChangedRows batch = in.read(this::readBatch);
+      long end = in.offset();
+      batches.add(commit.hasOnePart() ? () -> batch : () -> readBatch(commit.bytes(start, end)));
     }
-    return batches;
+    return new LazyBatches(batches);
+  }
+
+  private ChangedRows readBatch(ByteReader in) {
+    int rows = Math.toIntExact(in.getVarLong());
+    int width = in.getCount(2);
+    int[] ids = new int[width];
+    ColumnVector[] columns = new ColumnVector[width];
+    for (int column = 0; column < width; column++) {
+      ids[column] = (int) in.getVarLong();
+      DataType type = types.computeIfAbsent(in.getString(), FeedContent::parseType);
+      columns[column] = ColumnCodec.read(type, rows, in);
+    }
+    return new ChangedRows(ids, Batch.of(rows, columns));
   }
 
   private static DataType parseType(String json) {

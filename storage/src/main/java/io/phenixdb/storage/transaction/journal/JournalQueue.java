@@ -225,7 +225,7 @@ final class JournalQueue implements AutoCloseable {
         throw e;
       }
       LOGGER.warn(
-          "{} is damaged behind its entry {}, where a crash has ended it; what followed is written"
+          "{} is damaged after its entry {}, where a crash has ended it; what followed is written"
               + " again",
           day,
           whole[0]);

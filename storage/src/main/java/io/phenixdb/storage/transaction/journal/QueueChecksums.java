@@ -231,6 +231,6 @@ final class QueueChecksums {
             + file
             + " was changed at offset "
             + offset
-            + " or behind it after the database had closed it");
+            + " or later, after the database had closed it");
   }
 }

@@ -9,12 +9,14 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
-import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ChronicleQueue;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.RollCycles;
+import net.openhft.chronicle.wire.DocumentContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the entries of a queue day by day and verifies the CRC32C that each begins with.
@@ -54,9 +56,8 @@ final class QueueEntries {
     long most = counted(day);
     long count = skipped;
     try (ExcerptTailer tailer = queue.createTailer()) {
-      Bytes<byte[]> bytes = Bytes.allocateElasticOnHeap(4096);
       boolean more = tailer.moveToIndex(RollCycles.FAST_DAILY.toIndex((int) day, skipped));
-      while (more && count < most && tailer.readBytes(bytes.clear())) {
+      while (more && count < most && next(tailer) instanceof byte[] bytes) {
         if (RollCycles.FAST_DAILY.toCycle(tailer.lastReadIndex()) != day) {
           break;
         }
@@ -81,8 +82,16 @@ final class QueueEntries {
             == checksum(content, Integer.BYTES, sealed);
   }
 
-  private ByteReader checked(Bytes<byte[]> bytes, long number) {
-    byte[] content = bytes.toByteArray();
+  /** The next entry, or null. {@code readBytes} would check bounds for every eight bytes. */
+  private static byte @Nullable [] next(ExcerptTailer tailer) {
+    try (DocumentContext document = tailer.readingDocument()) {
+      return document.isPresent()
+          ? Objects.requireNonNull(document.wire()).bytes().toByteArray()
+          : null;
+    }
+  }
+
+  private ByteReader checked(byte[] content, long number) {
     byte[] entry = null;
     if (isWhole(content, false)) {
       entry = Arrays.copyOfRange(content, Integer.BYTES, content.length);
@@ -99,12 +108,12 @@ final class QueueEntries {
   /** Whether the entry of a day that follows so many others is whole. */
   boolean isWholeAt(long day, long entries) {
     try (ExcerptTailer tailer = queue.createTailer()) {
-      Bytes<byte[]> bytes = Bytes.allocateElasticOnHeap(4096);
+
       long at = RollCycles.FAST_DAILY.toIndex((int) day, entries);
       return tailer.moveToIndex(at)
-          && tailer.readBytes(bytes.clear())
+          && next(tailer) instanceof byte[] bytes
           && tailer.lastReadIndex() == at
-          && (isWhole(bytes.toByteArray(), false) || isWhole(bytes.toByteArray(), true));
+          && (isWhole(bytes, false) || isWhole(bytes, true));
     } catch (RuntimeException | InternalError e) {
       return false;
     }

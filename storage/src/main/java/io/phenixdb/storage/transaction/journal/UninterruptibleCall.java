@@ -1,4 +1,4 @@
-package io.phenixdb.storage.database;
+package io.phenixdb.storage.transaction.journal;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -8,11 +8,11 @@ import java.util.function.Supplier;
  * Runs a call on a separate thread while the caller waits, for libraries that close shared
  * resources on an interrupt. Stateless.
  */
-final class UninterruptibleCall {
+public final class UninterruptibleCall {
   private UninterruptibleCall() {}
 
   /** Returns or throws what the action does. An interrupt of the caller stays with the caller. */
-  static <T> T call(Supplier<T> action) {
+  public static <T> T call(Supplier<T> action) {
     CompletableFuture<T> result = new CompletableFuture<>();
     var unused =
         Thread.ofPlatform()
@@ -39,7 +39,7 @@ final class UninterruptibleCall {
   }
 
   /** Does something that returns nothing. */
-  static void run(Runnable action) {
+  public static void run(Runnable action) {
     var unused =
         call(() -> {
           action.run();

@@ -1,0 +1,36 @@
+package io.phenixdb.storage.transaction.journal;
+
+import io.phenixdb.storage.engine.EventJournal.ChangedRows;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Batches of the change feed that are read on each access. Confined to one thread. */
+public final class LazyBatches extends AbstractList<ChangedRows> {
+  private final List<Supplier<ChangedRows>> batches;
+
+  LazyBatches(List<Supplier<ChangedRows>> batches) {
+    this.batches = batches;
+  }
+
+  /** Concatenates lists without reading their batches. */
+  public static List<ChangedRows> concat(List<List<ChangedRows>> lists) {
+    List<Supplier<ChangedRows>> all = new ArrayList<>();
+    for (List<ChangedRows> list : lists) {
+      IntStream.range(0, list.size()).forEach(index -> all.add(() -> list.get(index)));
+    }
+    return new LazyBatches(all);
+  }
+
+  @Override
+  public ChangedRows get(int index) {
+    return batches.get(index).get();
+  }
+
+  @Override
+  public int size() {
+    return batches.size();
+  }
+}
