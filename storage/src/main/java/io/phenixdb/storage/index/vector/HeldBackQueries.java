@@ -1,9 +1,12 @@
 package io.phenixdb.storage.index.vector;
 
+import io.phenixdb.storage.runtime.schedule.PacedTasks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -82,8 +85,11 @@ public final class HeldBackQueries {
     }
     if (!answers.isEmpty()) {
       long[] all = store.rowIds().toArray();
+      Executor paced = PacedTasks.paced();
       ParallelRanges.run(
-          all.length, (start, end) -> answer(store, Arrays.copyOfRange(all, start, end), answers));
+          all.length,
+          (start, end) ->
+              paced.execute(() -> answer(store, Arrays.copyOfRange(all, start, end), answers)));
     }
     return new HeldBackQueries(answers.stream().map(Answer::finish).toArray(Query[]::new));
   }
@@ -179,14 +185,17 @@ public final class HeldBackQueries {
     int asked = Math.min(limit, queries.length);
     int groups = Math.min(16, asked);
     double[] recalls = new double[asked];
-    IntStream.range(0, groups)
-        .parallel()
-        .forEach(group -> {
+    IntConsumer measure =
+        group -> {
           Search search = searches.get();
           for (int i = group; i < asked; i += groups) {
             recalls[i] = recall(search, queries[i], point);
           }
-        });
+        };
+    Executor paced = PacedTasks.paced();
+    IntStream.range(0, groups)
+        .parallel()
+        .forEach(group -> paced.execute(() -> measure.accept(group)));
     return RecallEstimate.of(recalls);
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 /** The pauses of bulk work, on a simulated clock. */
@@ -81,5 +83,33 @@ class BulkWorkTest {
           assertTrue(BulkWork.shouldSync());
           assertFalse(BulkWork.shouldSync());
         });
+  }
+
+  /** The time that a step takes which runs 1,000 tasks on other threads, in tasks. */
+  private long elapsedInTasks(long taskNanos, int commitsPerTask, boolean mayPause) {
+    long start = now;
+    Runnable task =
+        () -> {
+          now += taskNanos;
+          commits += commitsPerTask;
+        };
+    PacedTasks.run(
+        pacer(2),
+        () -> mayPause,
+        () -> {
+          Executor paced = PacedTasks.paced();
+          for (int i = 0; i < 1_000; i++) {
+            CompletableFuture.runAsync(() -> paced.execute(task)).join();
+          }
+        });
+    return (now - start) / taskNanos;
+  }
+
+  @Test
+  void tasksOnOtherThreadsPauseBesideCommitsForALimitedTime() {
+    assertEquals(2_000, elapsedInTasks(1_000, 1, true));
+    assertEquals(1_000, elapsedInTasks(1_000, 0, true));
+    assertEquals(1_000, elapsedInTasks(1_000, 1, false));
+    assertEquals(1_050, elapsedInTasks(PacedTasks.MAX_PACED_NANOS / 100, 1, true));
   }
 }
