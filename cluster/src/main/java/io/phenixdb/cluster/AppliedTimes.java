@@ -3,8 +3,8 @@ package io.phenixdb.cluster;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The times at which this replica applied log entries. Some hundred moments stand for all: when
- * they become too many, every second one goes, and the next ones are further apart. Thread-safe.
+ * The times at which this replica applied log entries, as a few hundred samples. When there are too
+ * many, it drops every second one and samples less often. Thread-safe.
  */
 final class AppliedTimes {
   private static final int MOST = 512;

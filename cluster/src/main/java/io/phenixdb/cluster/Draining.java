@@ -45,7 +45,7 @@ final class Draining {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "node "
               + id
-              + " goes on leading, as no other one can at the moment; see sys.replication");
+              + " remains the leader, because no other node can take over; see sys.replication");
     }
   }
 }

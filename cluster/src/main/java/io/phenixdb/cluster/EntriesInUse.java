@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Entries of the log that other nodes still need: those that copy the database, or wait to be
- * added. {@link LogReservation} tells of them again and again. Thread-safe.
+ * Log entries that must be retained for nodes that copy the database or wait to be added. {@link
+ * LogReservation} renews these reservations. Thread-safe.
  */
 final class EntriesInUse {
   private static final long VALID_NANOS = 30_000_000_000L;

@@ -23,9 +23,9 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Keeps requests about a log away until it is open: one that comes in the middle of that has Ratis
- * fail to open it. The other nodes ask again. It also tells of the notices with which a leader says
- * that it lacks entries for this node. Thread-safe.
+ * Rejects requests for a log until it is open, because Ratis fails to open a log that receives one
+ * meanwhile. The other nodes retry. It also reports a leader's notices that it lacks entries for
+ * this node. Thread-safe.
  */
 final class Gate implements ServerInterceptor {
   private static final String NOT_READY = "the log is not ready";

@@ -389,7 +389,7 @@ final class RaftStateMachine extends BaseStateMachine {
     if (membership.site().shard() == 0 && (told == null || now - told > SILENCE_NANOS)) {
       lastTold.put(silent.getId(), now);
       LOGGER.warn(
-          "node {} ({}) does not answer; the cluster goes on while most of its nodes do",
+          "node {} ({}) does not answer; the cluster stays available while a majority answers",
           silent.getId(),
           silent.getAddress());
     }

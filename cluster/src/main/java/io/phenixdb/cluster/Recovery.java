@@ -23,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a node well again, for one {@link RaftLog}. Its log and its votes are given up only for a
- * whole copy of the database: however many nodes are ill at once, the cluster loses nothing by
- * this. Thread-safe.
+ * Recovers a failed node, for one {@link RaftLog}. Its log and votes are discarded only after a
+ * complete copy of the database has arrived, so simultaneous recoveries lose no data. Thread-safe.
  */
 final class Recovery implements NodeRecovery {
   private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
@@ -112,7 +111,7 @@ final class Recovery implements NodeRecovery {
     behind = true;
     halt(
         new DatabaseException(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, reason + "; it copies the database anew"));
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, reason + "; it copies the database again"));
   }
 
   private List<Node> others() {
@@ -185,7 +184,7 @@ final class Recovery implements NodeRecovery {
             .toList();
     Membership copied = new DatabaseCopy(site, null).fromAny(sources, release);
     if (copied == null) {
-      LOGGER.warn("no other node has given a copy; this one goes on with the database that it has");
+      LOGGER.warn("no other node has sent a copy; this node keeps its database");
       past.mayCopyNanos = System.nanoTime() + COPY_PAUSE_NANOS;
     } else {
       behind = false;

@@ -13,8 +13,8 @@ import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scroll-insensitive result set: it takes all rows into memory when it is made and stands on any
- * of them. Read only unless it is an {@link UpdatableResultSet}. Confined to a thread.
+ * A scroll-insensitive result set, which reads all rows into memory when it is created. Read only
+ * unless it is an {@link UpdatableResultSet}. Confined to a thread.
  */
 class ScrollableResultSet extends PhenixResultSet {
   private final ScrollableRows rows;

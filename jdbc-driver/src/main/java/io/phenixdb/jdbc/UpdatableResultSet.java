@@ -70,7 +70,8 @@ final class UpdatableResultSet extends ScrollableResultSet {
   private void requireRow() throws SQLException {
     checkOpen();
     if (left >= 0 || current < 1 || current > rows.size()) {
-      throw SqlErrors.of(SqlErrors.INVALID_STATE, "the result set stands on no row of the table");
+      throw SqlErrors.of(
+          SqlErrors.INVALID_STATE, "the result set is not positioned on a row of the table");
     }
   }
 

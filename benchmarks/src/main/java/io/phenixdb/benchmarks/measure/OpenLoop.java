@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Operations that come at times fixed beforehand, whether the one before has ended or not. The time
- * of one runs from when it was due: a stall counts for every operation that it delays, which a loop
- * that waits for its answers would leave out.
+ * An open-loop load generator. Latency is measured from each operation's scheduled start, which
+ * avoids coordinated omission.
  *
  * @param perSecond operations of all threads together
  * @param warmupMillis before times are taken

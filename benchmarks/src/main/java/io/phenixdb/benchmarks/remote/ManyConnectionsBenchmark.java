@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A thousand connections to one server, each with a prepared select by key. First all of them ask
- * without a pause, which tells what the server can do in a second; then they ask at 70 % of that,
- * each at times fixed beforehand. Any error ends the benchmark. Server and clients share the
- * process and thus the cores.
+ * A thousand connections to one server, each with a prepared select by key. A closed loop finds the
+ * peak throughput, and an open loop then runs at 70 % of it. Any error ends the benchmark. Server
+ * and clients share the process and thus the cores.
  */
 public final class ManyConnectionsBenchmark implements Benchmark {
   private static final int CONNECTIONS = 1_000;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Divides the hash ring anew when the number of voting nodes has changed, and the shards are too
- * few or too unequal to level them.
+ * Repartitions the hash ring when the number of voting nodes has changed, and the shards are too
+ * few or too unequal to balance them.
  *
  * <p>The step sets {@link ShardSetting#SHARD_PLANNED_NODES}. It is therefore taken at most once for
  * each change of the nodes, and cannot alternate with splits. Confined to one thread.

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The result of ANALYZE COMPRESSION: a row a column, as its values lie in the table's segments. */
+/**
+ * The result of ANALYZE COMPRESSION: one row for each column, about its storage in the table's
+ * segments.
+ */
 final class CompressionRows {
   static final List<ResultColumn> COLUMNS =
       List.of(

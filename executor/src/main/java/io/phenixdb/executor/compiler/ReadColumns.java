@@ -17,9 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which columns of an operator's rows are read further on. The others need not be copied where rows
- * are kept or picked: a comment that only a filter looked at, the keys of an earlier join.
- * Immutable.
+ * The columns of an operator's output that later operators read. The others, such as the keys of an
+ * earlier join, need not be copied when rows are buffered or selected. Immutable.
  */
 final class ReadColumns {
   private final BitSet columns;

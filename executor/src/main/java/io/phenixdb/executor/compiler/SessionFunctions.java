@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/** Functions that tell about the session, and random UUIDs. */
+/** Session information functions, and random UUIDs. */
 final class SessionFunctions {
   /** How long a sleep goes on before it looks whether the statement is cancelled. */
   private static final double SLEEP_STEP_NANOS = 10_000_000;

@@ -6,7 +6,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 
-/** The next value of a sequence, one for each row, taken from the sequence in one go. */
+/** The next value of a sequence for each row, allocated for the whole batch at once. */
 public record SequenceEvaluator(long sequenceId, DataType type) implements Evaluator {
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {

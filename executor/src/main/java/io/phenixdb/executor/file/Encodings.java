@@ -8,7 +8,7 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Character sets by the names that Java, PostgreSQL and people give them. Stateless. */
+/** Character sets by their Java, PostgreSQL and common names. Stateless. */
 public final class Encodings {
   private Encodings() {}
 

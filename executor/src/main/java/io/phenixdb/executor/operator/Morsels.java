@@ -3,10 +3,9 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.storage.column.batch.BatchCursor;
 
 /**
- * The result of an operator cut into parts that threads may read at the same time. The parts are
- * disjoint; one after the other, and then {@link #rest}, they are what {@link Operator#open} would
- * yield, in its order. So whoever combines them in order does not depend on how many threads there
- * are.
+ * The result of an operator, split into disjoint morsels that threads may read concurrently.
+ * Concatenated and followed by {@link #rest}, they equal the output of {@link Operator#open}, so
+ * the order does not depend on the number of threads.
  *
  * <p>Source: V. Leis, P. Boncz, A. Kemper, T. Neumann, Morsel-driven parallelism, SIGMOD 2014.
  * Departure: a part is a fixed, contiguous share of a table, so that results are repeatable;

@@ -7,8 +7,8 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
 /**
- * A part of a plan that stands in several places: whichever is opened first computes its rows, the
- * others read them. They are kept until the statement ends.
+ * A subplan that is used in several places. The first use materializes its rows, which are kept
+ * until the statement ends.
  *
  * @param first the part's first place, by which the others find it
  * @param types of the output columns

@@ -4,7 +4,7 @@ import io.phenixdb.executor.operator.parallel.WorkerPool;
 import io.phenixdb.executor.operator.spill.SpillFiles;
 
 /**
- * The resources available to a statement. Thread-safe; whoever made it closes it after the result.
+ * The resources available to a statement. Thread-safe; its creator closes it after the result.
  *
  * @param memory the statement's budget: 53200 over it
  * @param files its temporary files

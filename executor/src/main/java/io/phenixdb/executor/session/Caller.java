@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the caller of a session: a local thread, or one thread of a remote client. A caller
- * who has locked a row in one session does not wait for it in another one, for nobody else would
- * end the wait.
+ * who has locked a row in one session does not wait for it in another one, which would be a
+ * self-deadlock.
  */
 public final class Caller {
   private static final ScopedValue<Object> REMOTE = ScopedValue.newInstance();

@@ -5,8 +5,8 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
 /**
- * A statement that is ready to run, again and again. It is planned anew by itself when the catalog
- * has changed. Confined to its session's thread.
+ * A statement that can run many times. It is replanned automatically when the catalog has changed.
+ * Confined to its session's thread.
  */
 public interface PreparedStatement extends AutoCloseable {
 

@@ -2,7 +2,7 @@ package io.phenixdb.s3;
 
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
-/** How a store is told to create an object only if there is none of that name. */
+/** The conditional request that creates an object only if its name is unused. */
 enum Precondition {
   /** AWS S3, and most services that speak its protocol. */
   IF_NONE_MATCH,

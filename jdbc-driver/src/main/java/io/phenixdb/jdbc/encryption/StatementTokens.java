@@ -12,9 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The tokens of a statement, with the clause and the parentheses that each stands in. Immutable.
- */
+/** The tokens of a statement, each with its clause and its enclosing parentheses. Immutable. */
 final class StatementTokens {
   private static final Set<String> CLAUSES =
       Set.of(

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in the statement text an error lies. It travels at the end of the message's first line, as
- * {@code (line 3, column 14)}, so that every tool shows it and this class finds it again.
+ * The position of an error in the statement text. It ends the message's first line, as {@code (line
+ * 3, column 14)}, so that every tool shows it and this class can parse it.
  *
  * @param line one-based
  * @param column one-based

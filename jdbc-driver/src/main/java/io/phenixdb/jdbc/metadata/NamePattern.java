@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name pattern of {@code DatabaseMetaData}: {@code %} stands for any characters, {@code _} for
- * one, a backslash takes the meaning from the next; null fits every name.
+ * A name pattern of {@code DatabaseMetaData}: {@code %} matches any characters, {@code _} matches
+ * one, and a backslash escapes the next. Null matches every name.
  */
 final class NamePattern {
   private final @Nullable Pattern pattern;

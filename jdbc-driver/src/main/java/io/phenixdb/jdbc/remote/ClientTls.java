@@ -104,7 +104,7 @@ final class ClientTls {
       } else if (cause instanceof CertificateNotYetValidException) {
         return "its certificate is not valid yet";
       } else if (cause instanceof CertPathBuilderException) {
-        return "its certificate is signed by nobody whom this client trusts; give the certificate"
+        return "its certificate is not signed by an authority that this client trusts; give the certificate"
             + " authority with sslTrust=FILE";
       }
     }

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rows of a cursor in memory, to stand on any of them. Values keep the form in which the cursor
- * had them, so that they are read as they would have been there. Confined to a thread.
+ * All rows of a cursor in memory, for random access. Values keep the cursor's representation, so
+ * they convert in the same way. Confined to a thread.
  */
 public final class BufferedRows extends ScrollableRows {
   private final List<@Nullable Object[]> rows = new ArrayList<>();

@@ -83,7 +83,7 @@ abstract class ColumnAccessor implements Cursor.Accessor {
       return source.isNull();
     }
     if (!rows.onRow()) {
-      throw SqlErrors.of(SqlErrors.INVALID_STATE, "the result set stands on no row");
+      throw SqlErrors.of(SqlErrors.INVALID_STATE, "the result set is not positioned on a row");
     }
     boolean isNull = source.isNull();
     rows.position().wasNull = isNull;

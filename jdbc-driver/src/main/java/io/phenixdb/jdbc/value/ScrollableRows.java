@@ -3,7 +3,7 @@ package io.phenixdb.jdbc.value;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A cursor that can stand on any of its rows, which form one block. Confined to a thread. */
+/** A cursor with random access to its rows, which form one block. Confined to a thread. */
 public abstract class ScrollableRows extends RowCursor {
   ScrollableRows(List<ColumnType> types) {
     super(types);

@@ -4,8 +4,8 @@ import java.sql.Types;
 import java.util.Arrays;
 
 /**
- * A column of texts or bytes of which no more than so many bytes are read: {@code
- * Statement.setMaxFieldSize}. A text is cut between two characters, counted in UTF-8.
+ * A text or binary column that is truncated to {@code Statement.setMaxFieldSize} bytes. A text is
+ * measured in UTF-8 and cut between two characters.
  */
 record ShortenedSource(ColumnSource whole, int maxBytes) implements ColumnSource {
 

@@ -44,7 +44,7 @@ final class FileCopy {
     String sql = "COPY " + source + " FROM STDIN" + file.group("options");
     CopyRows rows = CopyRows.of(sql, 1);
     if (rows == null || name.equalsIgnoreCase("stdin")) {
-      throw new SQLException("write COPY ... FROM STDIN; with the rows behind it", "42601");
+      throw new SQLException("write COPY ... FROM STDIN; with the rows after it", "42601");
     }
     try (InputStream in = Files.newInputStream(Path.of(name))) {
       return run(rows, new ScriptLines(new TextInput(in)));

@@ -15,9 +15,9 @@ import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a terminal that tells how far a statement is, once it has run for a second: rows done,
- * their share, time. It is gone before anything else is written, which therefore goes through this
- * writer, and comes back with the next statement only. Thread-safe.
+ * A terminal line with the progress of a statement that has run for a second: rows done, their
+ * share, and time. All other output goes through this writer, which erases the line until the next
+ * statement. Thread-safe.
  */
 final class ProgressLine extends Writer {
   private static final long PERIOD_MILLIS = 250;

@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Three nodes on this machine keep the tour's papers. While a program writes, the leader is killed;
- * afterwards every row that the program was told of is on all three. Confined to one thread.
+ * Runs three local nodes with the tour's papers, and kills the leader while a program writes.
+ * Afterwards every acknowledged row is on all three. Confined to one thread.
  */
 public final class ClusterDemo {
   private static final int ROWS_BEFORE = 300;

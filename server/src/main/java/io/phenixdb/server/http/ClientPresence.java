@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Notices clients that are gone, so that their locks and transactions end with them. Thread-safe.
+ * Detects disconnected clients, and ends their locks and transactions. Thread-safe.
  *
  * <p>The driver keeps a network connection for as long as it lives, and the system closes it when
  * the process ends, however it ends; one that is paused, as in a debugger, keeps it. So a client is

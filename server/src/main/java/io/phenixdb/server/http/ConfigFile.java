@@ -58,7 +58,7 @@ final class ConfigFile {
       }
       String key = parts.group(1);
       if (values.containsKey(key)) {
-        throw wrong(file, i + 1, "'" + key + "' stands twice");
+        throw wrong(file, i + 1, "'" + key + "' is specified more than once");
       }
       values.put(key, new Value(value(file, i + 1, parts.group(2)), i + 1));
     }

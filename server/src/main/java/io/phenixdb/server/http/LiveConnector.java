@@ -6,7 +6,7 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 
-/** Accepts connections whose clients are noticed when they have gone ({@link LiveSocket}). */
+/** Accepts connections with TCP keepalive ({@link LiveSocket}). */
 final class LiveConnector extends ServerConnector {
   LiveConnector(Server server, ConnectionFactory... protocols) {
     super(server, protocols);

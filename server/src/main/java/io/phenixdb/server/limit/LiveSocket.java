@@ -8,8 +8,8 @@ import java.util.Map;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Has the system ask idle clients whether they are there, so that those whose machine or network
- * has gone are noticed within half a minute. Stateless.
+ * Enables TCP keepalive, so that a failed client machine or network is detected within half a
+ * minute. Stateless.
  */
 public final class LiveSocket {
   /** Seconds without a byte, seconds between questions, questions without an answer. */

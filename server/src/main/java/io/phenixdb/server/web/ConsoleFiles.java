@@ -15,8 +15,8 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the console's page under {@value #PATH}, to which {@code /} leads. The page may load
- * nothing from elsewhere and stand in no other page's frame. Thread-safe.
+ * Serves the console's page under {@value #PATH}, to which {@code /} redirects. The page may not
+ * load from other origins or be framed. Thread-safe.
  */
 public final class ConsoleFiles extends AbstractHandler {
   /** Where the console's page is. */

@@ -33,14 +33,14 @@ public final class TableElementRules {
       throw ParseError.syntax(
           table.queryColumns().getFirst().getParserPosition(),
           "the column " + table.queryColumns().getFirst().getSimple() + " has no type",
-          "write a type behind the name, for example INT");
+          "write a type after the name, for example INT");
     }
     // Empty parentheses are a list of their own, and make a table without columns.
     if (table.clauses().elements() == SqlNodeList.EMPTY) {
       throw ParseError.syntax(
           table.name().getParserPosition(),
           "the table " + table.name() + " has no columns",
-          "write (name type, ...) or AS SELECT behind it");
+          "write (name type, ...) or AS SELECT after it");
     }
   }
 

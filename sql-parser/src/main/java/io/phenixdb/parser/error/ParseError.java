@@ -5,8 +5,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why a text is no statement that we can run: what stands where, and what was expected or how
- * else to say it.
+ * A syntax error, with its position and the expected input or a hint.
  *
  * <p>Lines and columns count from 1, in characters of the text that was parsed. SQLSTATEs: {@value
  * #SYNTAX_ERROR} (bad syntax), {@value #NOT_SUPPORTED} (a form that we recognise and do not

@@ -19,8 +19,8 @@ import org.apache.calcite.sql.type.InferTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator that is another spelling of a function of two arguments: it stands in the list of
- * operators while an expression is parsed and becomes a call of the function in the tree.
+ * An operator that is an alias of a function of two arguments. The parser replaces it by a call of
+ * the function.
  */
 public final class FunctionOperator extends SqlBinaryOperator {
   /** As tight as {@code ||}, so that {@code a ->> 'b' || c} joins two texts. */

@@ -147,7 +147,7 @@ public final class RecursionTrace {
         throw ParseError.unsupported(
             item.getParserPosition(),
             "SEARCH and CYCLE need the names of the columns",
-            "name them behind WITH, or write no *");
+            "name them after WITH, or write no *");
       }
       labels.add(
           label instanceof SqlIdentifier id ? id.names.getLast() : "column" + (labels.size() + 1));

@@ -10,9 +10,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code FETCH FIRST n ROWS WITH TIES}: the first rows, and those that the order does not tell from
- * the last of them. It stands as the {@code fetch} of a {@code SqlOrderBy}, where a plain FETCH has
- * its count.
+ * {@code FETCH FIRST n ROWS WITH TIES}. It takes the place of the row count in the {@code fetch} of
+ * a {@code SqlOrderBy}.
  */
 public final class TiedFetch extends SyntaxNode {
 

@@ -101,7 +101,7 @@ final class ErrorTranslator {
         ParseError.SYNTAX_ERROR,
         new ParseError.Place(line, Math.max(1, column)),
         "unexpected character " + character(sql, line, column),
-        "text stands in single quotes, names with special characters in double quotes");
+        "write text in single quotes, names with special characters in double quotes");
   }
 
   private static String character(String sql, int line, int column) {

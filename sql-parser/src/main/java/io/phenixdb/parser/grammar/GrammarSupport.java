@@ -112,7 +112,7 @@ abstract class GrammarSupport extends Lookahead {
       throw ParseError.syntax(
           joinType.getParserPosition(),
           "ASOF JOIN lacks its conditions",
-          "write MATCH_CONDITION t.ts >= u.ts ON t.key = u.key behind the table");
+          "write MATCH_CONDITION t.ts >= u.ts ON t.key = u.key after the table");
     }
   }
 
@@ -234,7 +234,7 @@ abstract class GrammarSupport extends Lookahead {
       throw ParseError.unsupported(
           lock,
           "FOR UPDATE in a subquery is supported in INSERT, UPDATE, DELETE and MERGE alone",
-          "write it behind the whole query");
+          "write it after the whole query");
     }
     SelectInto into = selectInto;
     if (into != null) {

@@ -7,8 +7,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * Completes the elements of a path as ISO/IEC 9075-16 reads them: between two edges and at an open
- * end stands a node.
+ * Normalizes a path as ISO/IEC 9075-16 does: inserts a node between two edges and at an open end.
  */
 public final class PatternElements {
 

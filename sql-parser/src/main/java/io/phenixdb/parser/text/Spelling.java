@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the word that a misspelt one most likely stands for. */
+/** Suggests a correction for a misspelt word. */
 public final class Spelling {
   private static final int LEAST_LENGTH = 3;
 

@@ -29,9 +29,6 @@ public final class TierReferences {
       operands.set(0, restrict(operands.getFirst(), tiers, position));
       return SqlStdOperatorTable.AS.createCall(reference.getParserPosition(), operands);
     }
-    throw ParseError.syntax(
-        position,
-        "FOR TIER stands behind something that is no table",
-        "write table FOR TIER (HOT)");
+    throw ParseError.syntax(position, "FOR TIER must follow a table", "write table FOR TIER (HOT)");
   }
 }

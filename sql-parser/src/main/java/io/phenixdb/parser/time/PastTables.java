@@ -49,8 +49,8 @@ public final class PastTables {
     }
     throw ParseError.unsupported(
         position,
-        "FOR SYSTEM_TIME stands behind something that is no table",
-        "write it behind each table inside, as in table FOR SYSTEM_TIME AS OF moment");
+        "FOR SYSTEM_TIME must follow a table",
+        "write it after each table inside, as in table FOR SYSTEM_TIME AS OF moment");
   }
 
   /** Returns a FROM clause of which every table is read as of a moment. */

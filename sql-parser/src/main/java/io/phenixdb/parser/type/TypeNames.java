@@ -88,7 +88,7 @@ public final class TypeNames {
           throw ParseError.unsupported(
               position,
               "the type " + name.getSimple() + " is for columns of a table only",
-              "write the integer type behind it");
+              "write the integer type after it");
       default -> new SqlUserDefinedTypeNameSpec(name, position);
     };
   }

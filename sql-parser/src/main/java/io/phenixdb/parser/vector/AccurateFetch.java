@@ -11,8 +11,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code FETCH {APPROX | EXACT} FIRST n ROWS ONLY [WITH TARGET ACCURACY percent]}. It stands as the
- * {@code fetch} of a {@code SqlOrderBy}, where a plain FETCH or LIMIT has its count.
+ * {@code FETCH {APPROX | EXACT} FIRST n ROWS ONLY [WITH TARGET ACCURACY percent]}. It takes the
+ * place of the row count in the {@code fetch} of a {@code SqlOrderBy}.
  */
 public final class AccurateFetch extends SyntaxNode {
 

@@ -10,10 +10,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.InferTypes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code x::type}: stands in the list of operators while an expression is parsed and becomes a CAST
- * in the tree.
- */
+/** {@code x::type}, which the parser replaces by a CAST. */
 public final class ColonCastOperator extends SqlBinaryOperator {
 
   /** The only instance needed. */

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Passes the connections of one node on to another one. Where the way is cut nothing arrives, not
- * even the end of a connection, and nobody is told. Thread-safe.
+ * A TCP proxy between two nodes. During a network partition it delivers nothing, not even the end
+ * of a connection. Thread-safe.
  */
 final class Relay implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;

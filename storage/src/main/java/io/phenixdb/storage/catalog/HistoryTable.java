@@ -5,10 +5,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table in which the versions of rows lie that are no longer current. It is stored like any
- * table, but follows from the definition of the table whose history it is: it comes, changes and
- * goes with that one, is found by its id alone, and never listed. Columns have the same ids and
- * ordinals in both. Stateless.
+ * The table that holds the old row versions of a system-versioned table. It is stored like any
+ * table, but is created, altered and dropped with its base table, found only by its id, and never
+ * listed. Columns have the same ids and ordinals in both. Stateless.
  */
 public final class HistoryTable {
   private HistoryTable() {}

@@ -6,7 +6,10 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes down what makes the next opening quick, and lets go of the files. Stateless. */
+/**
+ * Closes a database: saves the state that speeds up the next opening, and releases the files.
+ * Stateless.
+ */
 final class Closing {
   private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
 

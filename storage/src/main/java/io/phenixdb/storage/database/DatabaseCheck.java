@@ -124,7 +124,7 @@ final class DatabaseCheck {
                 + " of table "
                 + table.name()
                 + " has other rows or keys than the table; close the database, delete its folder"
-                + " keys, if there is one, and open it again: then it is made anew");
+                + " keys, if there is one, and open it again: then it is rebuilt");
       }
     }
     boolean quiet = store.lastCommitTimestamp() <= snapshot;

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of vector indexes, full-text indexes and graphs, {@code indexes/NAME-ID/DIGEST.vix}:
- * how an index has arranged its rows, so that an opening need not find out again. The rows are in
- * the tables. What is wrong with such a file costs time, never data: the index is built anew.
+ * The files of vector indexes, full-text indexes and graphs, {@code indexes/NAME-ID/DIGEST.vix}.
+ * They hold an index's structure, so that an opening need not rebuild it. The rows are in the
+ * tables, so a damaged file only causes a rebuild.
  *
  * <p>A file is immutable and counts once a manifest names it. Called under the checkpointer's lock,
  * and by the opening before there is one.
@@ -94,7 +94,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
       // Of another release: the index is built, and the next checkpoint replaces the file.
       return reader.readLong() == MAGIC_AND_VERSION ? reader : null;
     } catch (DatabaseException e) {
-      LOGGER.warn("an index is built anew: {}", e.getMessage());
+      LOGGER.warn("an index is rebuilt: {}", e.getMessage());
       return null;
     }
   }

@@ -5,9 +5,9 @@ import io.phenixdb.storage.engine.report.TierMove;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the effect of clustering a table by heat: the share of reads that missed the cache
- * since, compared with the share before. Where that is less than half of what was expected, the
- * next time has to promise twice as much. Confined to whoever holds the maintenance lock.
+ * Measures the effect of clustering a table by heat, as the change of its cache miss rate. If the
+ * gain is less than half of the estimate, the threshold for the next clustering doubles. Guarded by
+ * the maintenance lock.
  */
 final class LayoutEffect {
   /** Reads of blocks from which on a share says something. */

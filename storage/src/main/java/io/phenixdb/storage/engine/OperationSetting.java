@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** A setting of {@link OperationOptions} by its name, as people write it. */
+/** A setting of {@link OperationOptions} by its user-facing name. */
 public enum OperationSetting {
   ACCESS_EVENTS(
       When.AT_OPENING,

@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.catalog.ShardSetting;
 import org.jspecify.annotations.Nullable;
 
-/** A change of where the shards of a cluster lie. */
+/** A change of the shard placement in a cluster. */
 public sealed interface PlacementChange {
   /**
    * Moves a replica or the leadership of a shard to a node.

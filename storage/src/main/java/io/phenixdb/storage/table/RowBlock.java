@@ -8,7 +8,7 @@ import io.phenixdb.storage.table.heat.BlockHeat;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Rows that lie together: a delta chunk or a block of a segment. */
+/** Rows that are stored together: a delta chunk or a block of a segment. */
 public interface RowBlock {
 
   /** Rows as of now. */

@@ -4,8 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The locator's entry for {@link io.phenixdb.storage.delta.DeltaChunk#ROWS} consecutive row ids:
- * where each of them lives and between which timestamps it is visible. Ids that never were, or that
- * were removed for good, are visible to nobody.
+ * the location and the visibility interval of each. Unused and purged ids are never visible.
  */
 interface RowPage {
 

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page whose rows are in segments. Blocks hold their rows by ascending id, so what a block has of
- * a page lies in it without a gap: a bit a row says whether it is there, and the bits before it say
- * where. Nothing is kept for a page that a block holds whole.
+ * A page whose rows are in segments. Blocks are sorted by row id, so a page's rows in a block are
+ * contiguous: a bitmap marks them, and a bit's rank gives the position. A page that one block holds
+ * completely needs no bitmap.
  */
 final class SegmentPage implements RowPage {
   private static final int WORDS = DeltaChunk.ROWS / Long.SIZE;

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Immutable objects by name: a folder, an S3 bucket, the heap. Thread-safe. Names are relative
- * paths with {@code /}. Errors are 58030, a missing object XX001: whoever asks for it was told that
- * it is there.
+ * paths with {@code /}. Errors are 58030. A missing object is XX001, because callers ask only for
+ * referenced objects.
  */
 public interface ObjectStore {
 

@@ -16,10 +16,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure, before a commit is logged, that the heap has what applying it will take: a commit
- * that is in the log can no longer be refused. Where memory is short the room is held until then.
- * Others may still be quicker in the moment when it is let go, so this makes a commit that cannot
- * be applied rare, not impossible. Used under the sequencer's lock.
+ * Checks before a commit is logged that the heap has room to apply it, because a logged commit
+ * cannot be refused. If memory is short, the room is reserved until then. Another thread may take
+ * it when it is released, so a failure to apply is rare but possible. Used under the sequencer's
+ * lock.
  */
 final class HeapRoom {
   /** Beside the rows themselves: arrays that grow, an index that splits. */

@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Numbers transactions, so that no two have the same on any machine that keeps the database, nor
- * after a restart: milliseconds since 1970 in the upper 44 bits, a counter, and a few bits of the
- * process's own. All are even until somebody asks for one. Thread-safe.
+ * Generates transaction ids that are unique across nodes and restarts: milliseconds since 1970 in
+ * the upper 44 bits, a counter, and a few bits for the process. All are even until one is
+ * requested. Thread-safe.
  */
 public final class TransactionIds {
   private static final int PROCESS_BITS = 10;

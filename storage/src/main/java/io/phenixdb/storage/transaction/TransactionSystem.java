@@ -312,7 +312,7 @@ public final class TransactionSystem {
     throw retired
         ? new DatabaseException(
             SqlState.SERIALIZATION_FAILURE,
-            "this node has opened its database anew to follow the cluster; run the transaction again")
+            "this node has reopened its database to follow the cluster; run the transaction again")
         : new DatabaseException(SqlState.SHUTTING_DOWN, "the database has been closed");
   }
 

@@ -10,9 +10,9 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * A {@link Trial} with each {@link Fault} on an encrypted cluster, in any order, more often of the
- * leader than of another node. Required besides: while one node is ill the others commit, and
- * afterwards it follows them.
+ * A {@link Trial} with each {@link Fault} on an encrypted cluster, in any order, and more often on
+ * the leader than on another node. While one node has a fault, the others must commit, and
+ * afterwards it must catch up.
  */
 public final class NodeFaultsCampaign implements Campaign {
   private static final int MOST_FAULT_MILLIS = 3_000;

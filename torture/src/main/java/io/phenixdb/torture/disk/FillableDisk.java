@@ -5,7 +5,7 @@ import io.phenixdb.storage.runtime.file.ForwardingDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A disk that is full while somebody wants it: files and folders cannot grow. Thread-safe. */
+/** A disk that can be switched to full, so that files and folders cannot grow. Thread-safe. */
 public final class FillableDisk extends ForwardingDisk {
   private volatile boolean full;
 

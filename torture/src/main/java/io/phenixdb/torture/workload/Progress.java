@@ -2,7 +2,7 @@ package io.phenixdb.torture.workload;
 
 import io.phenixdb.torture.disk.DiskMark;
 
-/** Is told how far a workload is. */
+/** Receives the progress of a workload. */
 @FunctionalInterface
 public interface Progress {
   /** Tells nobody. */

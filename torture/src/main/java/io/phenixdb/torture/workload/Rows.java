@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rows as lists of values on their way in and out of an engine. Stateless. */
+/** Converts between an engine's rows and lists of values. Stateless. */
 public final class Rows {
   private Rows() {}
 

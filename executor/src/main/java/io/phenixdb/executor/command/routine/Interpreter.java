@@ -423,7 +423,7 @@ final class Interpreter {
     Statements.First first = statements.first(run.source(), scope, true);
     if (first.row().width() == 0) {
       throw new DatabaseException(
-          SqlState.SYNTAX_ERROR, "INTO stands in a statement that returns no rows");
+          SqlState.SYNTAX_ERROR, "INTO is used with a statement that returns no rows");
     }
     boolean none = first.row().values() == null;
     boolean changes = !StatementTag.of(first.done().statement()).equals(StatementTag.SELECT);

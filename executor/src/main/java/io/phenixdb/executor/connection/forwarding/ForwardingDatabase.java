@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * A node of a cluster whose sessions pass their writes on to the leader. It closes the database
- * that it stands before. Thread-safe.
+ * A node of a cluster whose sessions forward their writes to the leader. It closes the database
+ * that it wraps. Thread-safe.
  *
  * @param node a database that {@code EmbeddedDatabase} has opened
  */

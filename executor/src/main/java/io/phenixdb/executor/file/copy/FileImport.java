@@ -122,7 +122,7 @@ public final class FileImport {
       Function<List<Integer>, BatchInserter> inserters) {
     if (!(format instanceof CsvFormat || format instanceof TabFormat)) {
       throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED, "rows behind COPY FROM STDIN are csv or text");
+          SqlState.FEATURE_NOT_SUPPORTED, "rows after COPY FROM STDIN must be csv or text");
     }
     copy.options().requireOnly(format.options(), "a " + format.name() + " file");
     return new TextImport(inserters, copy, format instanceof TabFormat, context);

@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * A table at one moment, and the three files that tell of it: a manifest with the data files, a
- * list with that manifest, and the metadata, which names the list. The same snapshot always gives
- * the same bytes.
+ * An Iceberg snapshot and its three files: the manifest, the manifest list and the table metadata.
+ * The same snapshot always gives the same bytes.
  *
  * @param tableId a UUID that the table keeps
  * @param location the folder of the table, without a slash at its end

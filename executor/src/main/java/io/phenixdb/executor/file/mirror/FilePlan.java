@@ -7,10 +7,9 @@ import java.util.Map;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Which data files of a mirror stay, and which rows are written to new ones. A file with a row that
- * is gone is written anew without it, for readers of single files know no deletions. Small files
- * are put together once there are {@value #MANY} of like size, so that a row is written a few times
- * at most while a table grows.
+ * Decides which data files of a mirror are kept, and which rows go to new ones. A file with a
+ * deleted row is rewritten, because readers of single files cannot apply deletes. Small files are
+ * merged once there are {@value #MANY} of similar size, which bounds write amplification.
  *
  * @param kept files that stay as they are
  * @param rows ids of the rows that new files have to hold

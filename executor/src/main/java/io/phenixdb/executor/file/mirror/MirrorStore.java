@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings versions of one mirror to where others read them. A crash or a failure between any two
- * steps leaves the version before, or the new one, whole; the same call goes on from there:
+ * Publishes the versions of one mirror. A crash or failure between any two steps leaves the old or
+ * the new version complete, and repeating the call resumes from there:
  *
  * <ol>
  *   <li>The first metadata, {@code v1.metadata.json}, are made on the condition that there are
@@ -117,7 +117,7 @@ final class MirrorStore {
         SqlState.OBJECT_IN_USE,
         state.place().address()
             + " belongs to another database, or to another copy of this one; mirror to another"
-            + " location, or delete that folder once nobody needs it");
+            + " location, or delete that folder when it is no longer needed");
   }
 
   /** Whether others have gone on with the mirror. */

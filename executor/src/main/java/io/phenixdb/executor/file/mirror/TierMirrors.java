@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The mirrors of a database: of every table that has rows in a tier whose definition asks for one.
- * Thread-safe; one thread at a time brings those in folders up to date, and one those in stores,
- * for which nobody waits who does not have to.
+ * The mirrors of all tables that have rows in a mirrored tier. Thread-safe. Mirrors in folders and
+ * mirrors in object stores are updated separately, each by one thread at a time, so that a slow
+ * store blocks no other work.
  */
 public final class TierMirrors implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(TierMirrors.class);
@@ -253,7 +253,7 @@ public final class TierMirrors implements AutoCloseable {
             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
             "the database has been encrypted since, and a mirror is plain text; say ALTER TIER "
                 + tier.name()
-                + " SET (mirror = '...') again to go on with it, or RESET (mirror) to delete it");
+                + " SET (mirror = '...') again to resume it, or RESET (mirror) to delete it");
       }
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
-/** Finds the rows of a table that lie in a tier. Stateless. */
+/** Finds the rows of a table that are in a tier. Stateless. */
 final class TierRows {
   private TierRows() {}
 

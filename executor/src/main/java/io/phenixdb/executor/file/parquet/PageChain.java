@@ -14,10 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The pages of a Parquet file, one behind the other. They are checked before the file is read,
- * because the libraries that read it trust them: a page that leaves its column's part of the file
- * is searched for ever, on threads that nobody can stop, and Snappy writes beyond its buffer when a
- * page becomes longer than its header says. Only the first bytes of each page are looked at.
+ * Validates the page headers of a Parquet file before the libraries read it, because they trust
+ * them. A page that exceeds its column chunk causes an endless loop on threads that cannot be
+ * stopped, and Snappy overruns its buffer if a page expands beyond its declared size. Only the
+ * first bytes of each page are read.
  */
 public final class PageChain {
   /** Page headers are small, but statistics in them can hold long texts. */

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * A file with the way in which it is written.
+ * A CSV file and its dialect.
  *
  * @param leftOut for the lines of records that are no rows, what they are instead
  */

@@ -103,7 +103,7 @@ public final class FoundTypes {
         && CastText.parseDecimal(text, type).stripTrailingZeros().scale() > type.scale()) {
       throw new DatabaseException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-          "'" + text + "' has more digits behind the point than " + type);
+          "'" + text + "' has more digits after the point than " + type);
     }
   }
 

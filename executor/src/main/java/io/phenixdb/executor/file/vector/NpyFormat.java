@@ -154,7 +154,7 @@ public final class NpyFormat implements FileFormat {
     }
     int columns = shape.group(2) == null ? 0 : Integer.parseInt(shape.group(2));
     if (order.group(1).equals("True") && columns > 1) {
-      throw bad(file, "has its columns one behind the other; save numpy.ascontiguousarray(a)");
+      throw bad(file, "is in column-major order; save numpy.ascontiguousarray(a)");
     }
     return new Header(
         new NumberLayout(

@@ -104,7 +104,7 @@ public final class WordVectorFormat implements FileFormat {
     int numbers() {
       int numbers = line.split("[ \\t]+").length - 1;
       if (numbers < 1) {
-        throw bad("has no numbers behind its word", null);
+        throw bad("has no numbers after its word", null);
       }
       return numbers;
     }

@@ -14,7 +14,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Functions that tell about values: their type, their digits, how many are NULL, sizes in words.
+ * Functions that describe values: their type, their digits, how many are NULL, and human-readable
+ * sizes.
  */
 public final class ValueFunctions {
   private static final String[] SIZE_UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB"};

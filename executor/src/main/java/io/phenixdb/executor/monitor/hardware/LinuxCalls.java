@@ -15,9 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * Makes the calls through the C library, which is looked at when one is first made. Thread-safe.
- */
+/** Makes the calls through the C library, which is linked on first use. Thread-safe. */
 final class LinuxCalls implements SystemCalls {
   private static final int MLOCK_ONFAULT = 1;
 

@@ -217,7 +217,7 @@ public final class EngineMeters {
         .description("1 while this node cannot follow its cluster")
         .register(registry);
     FunctionCounter.builder("phenix.cluster.renewals", engine, source -> source.health().renewals())
-        .description("Times that this node has opened its database anew to follow its cluster")
+        .description("Times that this node has reopened its database to follow its cluster")
         .register(registry);
     FunctionCounter.builder(
             "phenix.cluster.repairs", engine, source -> source.health().fetchedFiles())

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** Turns found paths into the columns that a path expansion tells of them. */
+/** Converts paths to the output columns of a path expansion. */
 final class PathColumns {
   private final PhysicalPlan.PathExpand plan;
   private final PathFinding finding;

@@ -9,10 +9,9 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 
 /**
- * The right rows of an ASOF join. They are numbered by places: those of a key lie behind one
- * another, by rising moment; -1 is no place. A search gallops from where the last one of its key
- * ended, so that left rows in the order of time are merged in O(1) each, and others take O(log
- * rows). Confined to one run.
+ * The right rows of an ASOF join, numbered by places: those of a key are consecutive and ordered by
+ * time, and -1 is no place. A search gallops from where the last one of its key ended, so left rows
+ * in time order take O(1) each, and others O(log rows). Confined to one run.
  */
 final class AsofSide {
   private final BuildSide side;

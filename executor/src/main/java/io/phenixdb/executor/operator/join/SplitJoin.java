@@ -7,9 +7,8 @@ import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash join whose left side comes in parts: threads look the rows of their parts up in one hash
- * table, which nobody changes any more. Marks of right rows are shared; they are read when all
- * parts have ended.
+ * A hash join with a parallel probe: each thread probes one read-only hash table with its part of
+ * the left side. The match flags of right rows are shared, and read when all parts have ended.
  */
 final class SplitJoin implements Morsels {
   private final HashJoinOperator join;

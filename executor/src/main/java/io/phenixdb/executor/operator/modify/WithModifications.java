@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Modifications that WITH names, then the statement that they stand before.
+ * Runs the data-modifying statements of a WITH clause, and then the main statement.
  *
  * <p>Steps: (1) each part in turn reads, computes its new rows and keeps them; what it returns
  * becomes the working table of its name; (2) so does the last statement; (3) all changes are made,

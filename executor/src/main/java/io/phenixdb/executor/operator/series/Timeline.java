@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
- * Converts between the stored values of a type of time and microseconds on a wall clock, by which
- * the days and weeks of people go. Immutable.
+ * Converts between the stored values of a date or timestamp type and local wall-clock microseconds,
+ * on which calendar days and weeks are based. Immutable.
  *
  * @param zone whose clock counts for TIMESTAMP WITH TIME ZONE
  */

@@ -74,7 +74,7 @@ public enum SummaryKind {
           SqlState.DATATYPE_MISMATCH,
           "a value of "
               + summary.kind().aggregate
-              + " stands where one of "
+              + " was given where one of "
               + aggregate
               + " is needed; keep each kind in a column of its own");
     }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that do not match, for a statement that wants so many rows whether they match or not.
+ * Rows that do not match, which fill the limit of a statement that does not require a match.
  *
  * @param candidates the rows that count
  */

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The one text that stands for all spellings of a JSON value: members in order, the last one of a
- * name. There are two: the text of JSONB, and one for keys, in which numbers have no needless
- * digits and which is the same for equal values.
+ * The canonical text of a JSON value: members are sorted, and the last duplicate wins. There are
+ * two forms: that of JSONB, and one for keys, which also normalizes numbers so that equal values
+ * have equal texts.
  */
 public final class CanonicalJson {
   /** How JSONB orders the names of members: by their bytes, shorter ones first. */

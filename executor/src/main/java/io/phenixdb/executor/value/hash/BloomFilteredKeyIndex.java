@@ -5,8 +5,8 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 
 /**
- * An index of LONG keys that are known beforehand and lie far apart: a hash table behind a bitmap
- * of hashes, which turns most absent keys away without a branch. NULL is no key.
+ * An index of a fixed, sparse set of LONG keys: a hash table with a Bloom filter, which rejects
+ * most absent keys without a branch. NULL is no key.
  *
  * <p>Source: B. Bloom, Space/Time Trade-offs in Hash Coding with Allowable Errors, CACM 13 (1970),
  * with one hash function.

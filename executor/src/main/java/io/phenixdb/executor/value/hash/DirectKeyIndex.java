@@ -6,8 +6,8 @@ import io.phenixdb.storage.column.batch.NullBits;
 import java.util.Arrays;
 
 /**
- * An index of LONG keys that lie close together: the key less the smallest is the place in a table.
- * One access a key and no hashing, which suits numbered keys.
+ * A direct-address table for dense LONG keys, such as serial numbers. A lookup takes one access and
+ * no hashing.
  */
 final class DirectKeyIndex extends KeyIndex {
   private final boolean nullSafe;

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index of keys of several LONG columns whose ranges are known beforehand and small enough that
- * a key is one number: the places of its values within their ranges, as digits.
+ * An index of keys of several LONG columns whose known ranges are small enough to pack a key into
+ * one mixed-radix number.
  */
 final class PackedKeyIndex extends KeyIndex {
   private final long[] leasts;

@@ -5,9 +5,8 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.Arrays;
 
 /**
- * An index of LONG keys that are known beforehand: a bitmap over their range with the number of
- * keys before each word, so that one access tells whether a key is there and which it is in
- * ascending order. Two bits a place; most keys that are absent cost no more than that access.
+ * An index of a fixed set of LONG keys: a bitmap over their range with the rank of each word. One
+ * access gives a key's presence and rank. It takes two bits for each value of the range.
  */
 final class RankedKeyIndex extends KeyIndex {
   /** A word is for 2^5 places. */

@@ -6,9 +6,9 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import java.util.Arrays;
 
 /**
- * Deals rows to {@link #PARTITIONS} by a hash of their keys: rows with equal keys, as {@link
- * KeyIndex} has it, come to the same one. Each level deals by another hash, so that a partition can
- * be dealt again. Confined to one thread.
+ * Assigns rows to {@link #PARTITIONS} by a hash of their keys, with the equality of {@link
+ * KeyIndex}. Each level uses another hash, so that a partition can be split again. Confined to one
+ * thread.
  */
 public final class RowPartitioner {
   /** How many partitions there are. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that a source defines. A catalog reader fills the lists, and nobody changes them
+ * Everything that a source defines. A catalog reader fills the lists, which are read-only
  * afterwards.
  *
  * @param tables each after the tables that it inherits from

@@ -42,7 +42,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Binds one call of an aggregate function, which may stand for several aggregates. */
+/** Binds one call of an aggregate function, which may expand to several aggregates. */
 final class AggregateBinder {
   private static final Set<String> HYPOTHETICAL =
       Set.of("RANK", "DENSE_RANK", "PERCENT_RANK", "CUME_DIST");

@@ -42,7 +42,7 @@ public final class Forecasts {
   private static final List<String> PARAMETERS =
       List.of("DATA", "TIMECOL", "VALUECOL", "HORIZON", "SEASON", "LEVEL", "KEY");
   private static final String USAGE =
-      "write FORECAST(TABLE t, DESCRIPTOR(time), DESCRIPTOR(value), horizon), and behind them as"
+      "write FORECAST(TABLE t, DESCRIPTOR(time), DESCRIPTOR(value), horizon), and after them as"
           + " needed season => INTERVAL '7' DAY, level => 0.95, key => DESCRIPTOR(device)";
   private static final BigDecimal DEFAULT_LEVEL = new BigDecimal("0.95");
   private static final List<Map.Entry<String, DataType>> COLUMNS =

@@ -25,7 +25,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
-/** Functions of dates and times that take a field name or stand for others. Stateless. */
+/** Functions of dates and times that take a field name or expand to other functions. Stateless. */
 final class DatetimeForms {
   private DatetimeForms() {}
 

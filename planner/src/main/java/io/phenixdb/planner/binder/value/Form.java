@@ -4,7 +4,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds the calls of a function that a signature cannot describe, or that stands for other calls.
+ * Binds the calls of a function that a signature cannot describe, or that expands to other calls.
  */
 @FunctionalInterface
 interface Form {

@@ -23,7 +23,10 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/** Conditional functions, and functions of text and numbers that stand for others. Stateless. */
+/**
+ * Conditional functions, and functions of text and numbers that expand to other functions.
+ * Stateless.
+ */
 final class ValueForms {
   /** The significant digits that PostgreSQL shows. */
   private static final int REAL_DIGITS = 6;

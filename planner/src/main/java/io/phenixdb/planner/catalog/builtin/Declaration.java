@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that is known of a function but how it is computed. Binding, planning and what drivers are
- * told follow from it. Immutable.
+ * The declaration of a function, without its implementation. It determines binding, planning and
+ * driver metadata. Immutable.
  *
  * <pre>{@code
  * GCD(takes(BIGINT, BIGINT).gives(BIGINT)),

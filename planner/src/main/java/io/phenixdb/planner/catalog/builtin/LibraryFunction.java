@@ -1,6 +1,6 @@
 package io.phenixdb.planner.catalog.builtin;
 
-/** A function whose declaration and computation stand in one file of a {@link FunctionLibrary}. */
+/** A function that is declared and implemented in one file of a {@link FunctionLibrary}. */
 public non-sealed interface LibraryFunction extends ExtendedFunction {
   /** Whether it returns its first argument, an array, in the order of its collation. */
   default boolean sortsFirstArgument() {

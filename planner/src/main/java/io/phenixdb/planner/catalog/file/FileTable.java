@@ -3,8 +3,8 @@ package io.phenixdb.planner.catalog.file;
 import java.util.List;
 
 /**
- * A file, or several of one kind, as a table: all that reading it needs to know. Immutable; whoever
- * has made it can read it.
+ * One file, or several of one format, as a table. It holds all that is needed to read them.
+ * Immutable.
  */
 public interface FileTable {
 

@@ -145,7 +145,7 @@ final class CollatedExpressions extends RexShuttle {
         && !collation.deterministic()) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "nondeterministic collations are not supported for LIKE; write COLLATE \"C\" behind the text");
+          "nondeterministic collations are not supported for LIKE; write COLLATE \"C\" after the text");
     }
     return switch (call.getKind()) {
       case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL ->

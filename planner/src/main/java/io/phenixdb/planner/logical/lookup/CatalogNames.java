@@ -64,7 +64,7 @@ public final class CatalogNames {
       throw StatementErrors.at(
           name,
           SqlState.INVALID_TABLE_DEFINITION,
-          "a temporary table is the session's own and stands in no schema",
+          "a temporary table cannot be qualified with a schema",
           "write its name alone");
     }
     return new QualifiedName(temporarySchema, last(name));

@@ -16,8 +16,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 
 /**
- * Makes joins of a {@link JoinTree}; each condition stands at the lowest join that has all its
- * inputs.
+ * Builds the joins of a {@link JoinTree}. Each condition is placed at the lowest join that has all
+ * its inputs.
  */
 final class JoinTreeBuilder {
   private final JoinGraph graph;

@@ -26,7 +26,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes subqueries out of join conditions, so that they stand in filters and select lists alone:
+ * Takes subqueries out of join conditions, so that they occur only in filters and select lists:
  *
  * <pre>
  * Join(a = b AND b IN (SELECT ...))        Join(a = b)

@@ -12,9 +12,9 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 
 /**
- * The order of a subquery or view, which a query hands on that does not order anything itself, as
- * PostgreSQL does: {@code SELECT * FROM (SELECT ... ORDER BY x) AS t}. Where nothing comes of an
- * order it is not made. Stateless.
+ * Preserves the order of a subquery or view in an outer query without ORDER BY, as PostgreSQL does:
+ * {@code SELECT * FROM (SELECT ... ORDER BY x) AS t}. A sort that has no effect is omitted.
+ * Stateless.
  */
 final class KeptOrder {
   private KeptOrder() {}

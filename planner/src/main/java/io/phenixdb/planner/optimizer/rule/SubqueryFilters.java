@@ -21,10 +21,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes the conditions on the outer row out of a correlated subquery, as far as they stand in
- * filters above everything else. Used once.
- */
+/** Extracts the correlated conditions from the topmost filters of a subquery. Used once. */
 final class SubqueryFilters {
   private final @Nullable CorrelationId outer;
   private final int outerWidth;

@@ -9,9 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts that stand more than once in a plan or its subqueries and give few rows for what they
- * read, such as a grouped query that WITH names and two places use: computed once, their rows are
- * kept for the other places. Immutable.
+ * The common subplans of a plan and its subqueries that return far fewer rows than they read, such
+ * as a grouped WITH query with two references. Each is materialized once. Immutable.
  *
  * <p>Parts are equal when they are equal record by record, estimates included. A part that gives
  * other rows each time, or reads the working table of a recursive query, is not among them.

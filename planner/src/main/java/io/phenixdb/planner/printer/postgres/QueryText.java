@@ -31,8 +31,8 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes queries with a line for each column, join and clause; a query within another stands
- * further to the right. Confined to one text.
+ * Formats queries with a line for each column, join and clause, and indents subqueries. Confined to
+ * one text.
  */
 final class QueryText {
   private static final int STEP = 8;

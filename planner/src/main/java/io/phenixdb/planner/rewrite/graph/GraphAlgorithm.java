@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The graph algorithms that can stand in FROM: their arguments and result columns. */
+/** The graph algorithms that can be called in FROM: their arguments and result columns. */
 enum GraphAlgorithm {
   PAGERANK(
       Map.of(

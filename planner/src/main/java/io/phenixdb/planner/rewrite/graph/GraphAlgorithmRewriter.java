@@ -118,7 +118,9 @@ final class GraphAlgorithmRewriter {
       }
       if (arguments.put(name, assignment.operand(0)) != null) {
         throw StatementErrors.at(
-            operand, SqlState.UNDEFINED_FUNCTION, "argument " + name + " stands twice");
+            operand,
+            SqlState.UNDEFINED_FUNCTION,
+            "argument " + name + " is specified more than once");
       }
     }
     return arguments;

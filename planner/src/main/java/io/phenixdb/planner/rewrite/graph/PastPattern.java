@@ -16,8 +16,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 
 /**
- * Makes the joins that a pattern stands for read the past of their tables. Those that keep no
- * history are as they are now, as they are in a view. Stateless.
+ * Applies FOR SYSTEM_TIME to the joins of a graph pattern. As in a view, tables without history are
+ * read in their current state. Stateless.
  */
 final class PastPattern {
   private PastPattern() {}

@@ -89,7 +89,7 @@ final class PathConditions {
               conjuncts.get(i),
               "variable "
                   + element.name
-                  + " stands for many elements and cannot decide which path is chosen",
+                  + " refers to many elements and cannot decide which path is chosen",
               "put a condition on each of them beside the variable, or search with ALL or a mode");
         }
       }
@@ -195,7 +195,7 @@ final class PathConditions {
           throw StatementErrors.unsupported(
               condition,
               "a condition inside a path cannot read variable " + element.name + " outside",
-              "compare the ends of the path in the WHERE behind the pattern");
+              "compare the ends of the path in the WHERE after the pattern");
         }
       }
       long groups =
@@ -208,11 +208,11 @@ final class PathConditions {
             condition,
             SqlState.GROUPING_ERROR,
             "a condition reads the elements of two quantified parts of a path",
-            "each of them stands for many elements; compare aggregates of them behind the pattern");
+            "each of them refers to many elements; compare aggregates of them after the pattern");
       }
       throw StatementErrors.unsupported(
           condition,
-          "a condition inside a quantified part cannot read an element that comes behind the part",
+          "a condition inside a quantified part cannot read an element that comes after the part",
           "write the path the other way round, beginning at that element");
     }
   }

@@ -3,7 +3,7 @@ package io.phenixdb.planner.rewrite.graph;
 import io.phenixdb.planner.plan.physical.PathOutput;
 
 /**
- * Where a variable lies inside a path that is searched as a whole.
+ * The position of a variable in a path that is searched as a whole.
  *
  * @param path the synthetic edge variable of the link
  * @param place the edge of the hop, or the vertex beside it

@@ -184,7 +184,7 @@ final class PathShapeReader {
         : StatementErrors.unsupported(
             inner,
             "a quantifier inside parentheses in the middle of a path is not supported",
-            "leave the parentheses out; a condition may stand in any vertex or edge of the path");
+            "leave the parentheses out; a condition may appear in any vertex or edge of the path");
   }
 
   /** How many edges a shape has, at least and at most. */

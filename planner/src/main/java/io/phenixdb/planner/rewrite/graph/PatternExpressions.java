@@ -89,7 +89,7 @@ final class PatternExpressions extends SqlShuttle {
       throw StatementErrors.at(
           id,
           SqlState.GROUPING_ERROR,
-          "variable " + first + " stands for all elements of a quantified pattern",
+          "variable " + first + " refers to all elements of a quantified pattern",
           "aggregate it, as in SUM(" + id + "); conditions on each element go inside the brackets");
     }
     demand(element, pattern, id);

@@ -110,7 +110,7 @@ final class PatternReader {
       throw StatementErrors.at(
           variable,
           SqlState.SYNTAX_ERROR,
-          "path variable " + variable.getSimple() + " stands twice");
+          "path variable " + variable.getSimple() + " is specified more than once");
     }
   }
 

@@ -344,7 +344,7 @@ final class StepPlanner {
           throw StatementErrors.unsupported(
               id,
               "a condition inside a quantified edge cannot read variable " + first,
-              "compare the ends of the path in the WHERE behind the pattern");
+              "compare the ends of the path in the WHERE after the pattern");
         }
         return (SqlNode) id.clone(id.getParserPosition());
       }

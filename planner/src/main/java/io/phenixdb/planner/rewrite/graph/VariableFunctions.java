@@ -128,7 +128,7 @@ final class VariableFunctions {
       throw StatementErrors.at(
           call,
           SqlState.GROUPING_ERROR,
-          "variable " + element.name + " stands for all edges of a quantified pattern",
+          "variable " + element.name + " refers to all edges of a quantified pattern",
           "name the path and use EDGES(p)");
     }
     return element;
@@ -144,7 +144,7 @@ final class VariableFunctions {
       throw StatementErrors.at(
           call,
           SqlState.GROUPING_ERROR,
-          "variable " + argument.getSimple() + " stands for all repetitions of a part",
+          "variable " + argument.getSimple() + " refers to all repetitions of a part",
           "aggregate its elements, as in COUNT(e), or name the whole path");
     }
     return path;

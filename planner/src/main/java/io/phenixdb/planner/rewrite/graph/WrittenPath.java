@@ -12,8 +12,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * A path pattern out of the parentheses that may stand around all of it, as in {@code p = ANY
- * SHORTEST (TRAIL (a)-[e]->+(b) WHERE a.x < b.x)}.
+ * A path pattern without its enclosing parentheses, such as those in {@code p = ANY SHORTEST (TRAIL
+ * (a)-[e]->+(b) WHERE a.x < b.x)}.
  *
  * @param names by which the path is known
  * @param nodes vertices and edges in turn, beginning and ending with a vertex

@@ -36,9 +36,8 @@ import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out how new rows are added to those of a continuous aggregate without a look at the old
- * ones: sums to sums, the smaller of two minima, an average from a sum and a count that hidden
- * columns keep. Used once.
+ * Derives the incremental update of a continuous aggregate: sums are added, minima compared, and an
+ * average comes from a sum and a count in hidden columns. Used once.
  */
 public final class AdditiveColumns {
   /** Aggregates of one argument by what their parts are merged with. */

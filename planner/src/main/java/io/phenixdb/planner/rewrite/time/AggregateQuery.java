@@ -153,7 +153,7 @@ public final class AggregateQuery {
     }
     throw refused(
         "cannot make its buckets of " + time,
-        "take a column of a table that stands before any LEFT JOIN, or the buckets of another"
+        "take a column of a table that precedes any LEFT JOIN, or the buckets of another"
             + " continuous aggregate");
   }
 

@@ -43,8 +43,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * UPDATE and DELETE with FOR PORTION OF as a MERGE. Each row that holds at some time of the portion
- * comes up to three times: the part within changes, those before and behind are added anew.
+ * Rewrites UPDATE and DELETE with FOR PORTION OF as a MERGE. A row that overlaps the portion is
+ * split into up to three: the part within it changes, and the parts before and after it are
+ * inserted.
  *
  * <pre>{@code
  * UPDATE t FOR PORTION OF p FROM f TO u SET v = 1 WHERE id = 7

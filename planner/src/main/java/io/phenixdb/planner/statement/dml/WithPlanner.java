@@ -23,8 +23,7 @@ import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a WITH that stands before the whole statement and changes rows, or stands before a
- * modification.
+ * Plans a top-level WITH that modifies rows or precedes a modification.
  *
  * <p>Each item sees those before it. A modification among them becomes a part of the plan, and its
  * item a query of what it returns; so does a query that gives other rows each time:

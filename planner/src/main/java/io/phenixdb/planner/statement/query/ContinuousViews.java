@@ -22,8 +22,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Continuous aggregates as one statement reads them. The name of one stands for the query of {@link
- * AggregateQueries#current}, which is bound in the name of its owner. Confined to the statement.
+ * Continuous aggregates as one statement reads them. The name of one expands to the query of {@link
+ * AggregateQueries#current}, which is bound with its owner's privileges. Confined to the statement.
  */
 final class ContinuousViews {
   private final ActingUser user;

@@ -90,7 +90,7 @@ final class PastRows extends SqlShuttle {
       throw StatementErrors.unsupported(
           past,
           name.getSimple() + " is a query of WITH, which has no history",
-          "write FOR SYSTEM_TIME behind the tables in it");
+          "write FOR SYSTEM_TIME after the tables in it");
     }
     return rows(past, false);
   }

@@ -15,8 +15,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In a syntax tree: an expression that is bound as its definition says, wherever it stands.
- * Immutable.
+ * A syntax tree node for an expression that is bound by its stored definition, regardless of its
+ * context. Immutable.
  */
 public final class StoredExpression extends SqlSpecialOperator {
   private final UnaryOperator<PlanningContext> scope;

@@ -2,7 +2,7 @@ package io.phenixdb.server.postgres.login;
 
 import java.io.IOException;
 
-/** Encrypts a connection from now on; the client has been told that it may begin. */
+/** Upgrades a connection to TLS after the client's request has been accepted. */
 @FunctionalInterface
 public interface TlsUpgrade {
   /**

@@ -13,7 +13,7 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a column of a result comes from, as clients are told it.
+ * The origin of a result column, as it is reported to clients.
  *
  * @param tableOid 0 for an expression
  * @param number of the column in the table, from 1; 0 for an expression

@@ -13,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings that clients are told without asking: all of them when a session begins, then those that
- * have changed. Confined to the session.
+ * Reports settings to the client: all of them when a session begins, then those that have changed.
+ * Confined to the session.
  */
 final class SettingReports {
   /** Names as PostgreSQL spells them, with ours. */

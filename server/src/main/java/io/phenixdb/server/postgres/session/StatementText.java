@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A statement out of a client's text. The engine's parameters are question marks: each one stands
- * where the client had {@code $1} and so on, and all other characters stay where they were.
+ * One statement of a client's text, with {@code $1} and so on replaced by question marks. All other
+ * characters keep their positions.
  *
  * @param sql as the engine takes it
  * @param parameters the number of the parameter at each question mark, from 1

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Counts uses of the edges of one edge table in its {@link LearnedTable}, and how well they were
- * told beforehand. Used for one transaction.
+ * predicted. Used for one transaction.
  */
 final class UseWriter {
   /** Edges a turn that the half-lives have to tell; more would cost more than they show. */

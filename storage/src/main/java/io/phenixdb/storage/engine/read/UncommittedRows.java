@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.util.stream.IntStream;
 
 /**
- * Uncommitted rows that a transaction has inserted into a table and that still stand.
+ * The rows that a transaction has inserted into a table and not deleted again.
  *
  * @param rowIds their negative ids
  * @param rows every column of the table, in order of ordinals; none where there are no rows

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.engine.report;
 
 /**
- * Is told how far a backup or restore is; it may throw to end it, which leaves an incomplete
- * folder.
+ * Receives the progress of a backup or restore. It may throw to cancel it, which leaves an
+ * incomplete folder.
  */
 @FunctionalInterface
 public interface BackupProgress {

@@ -3,7 +3,7 @@ package io.phenixdb.storage.engine.spi;
 import io.phenixdb.storage.engine.read.RowIdSet;
 
 /**
- * The rows that stand when a database is opened, for an index that takes them up again. Confined to
+ * The live rows at the opening of a database, for an index that is loaded or rebuilt. Confined to
  * the opening's thread.
  */
 public interface RowFeed {

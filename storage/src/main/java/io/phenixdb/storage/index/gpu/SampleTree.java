@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A small tree for the trial of a card: a root, two inner nodes, and two leaves below each. One
- * vector lies near each leaf, so that no decision is close. Immutable.
+ * A small tree for the self-test of a GPU: a root, two inner nodes, and two leaves below each. One
+ * vector is near each leaf, so that there are no near ties. Immutable.
  */
 final class SampleTree implements RoutingWork {
   private static final float[][] INNER = {{-2, 0, 1}, {2, 0, -1}};

@@ -4,8 +4,7 @@ import io.phenixdb.storage.kernel.NibbleKernels;
 import java.util.Arrays;
 
 /**
- * Some four-bit codes of one length, one after the other in an array. Any number of threads may
- * compute with codes that nobody changes.
+ * Four-bit codes of one length, contiguous in an array. Safe for concurrent reads.
  *
  * <p>The code of a vector y has the components u = nibble - 7.5. With the slope s = |y|^2 / (u .
  * y), the inner product of y with a query q is about s (u . q). The error of s u is orthogonal to

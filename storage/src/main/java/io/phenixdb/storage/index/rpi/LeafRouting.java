@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from the root to the leaves near a vector: a level-synchronous beam, whose opened nodes
- * name their leaves as candidates. What is not opened is not touched: everything that chooses among
- * children lies in their parent. Reused between calls; confined to one thread.
+ * A level-synchronous beam search from the root to the leaves near a vector. A parent holds all
+ * that is needed to rank its children, so only expanded nodes are read. Reused between calls;
+ * confined to one thread.
  *
  * <p>Nodes with {@link ChildCodes} are read by estimates. The distances of those candidates that
  * look nearest are computed then, for the others there is no need.

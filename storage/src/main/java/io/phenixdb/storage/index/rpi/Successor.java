@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A tree that is made beside the one in use, without its lock, while writers go on changing that
- * one. What they change is noted here and made up for, in rounds that get shorter; the last alone
- * holds the lock.
+ * A replacement tree that is built without the lock of the current one. Concurrent changes are
+ * recorded here and replayed in ever shorter rounds, of which only the last holds the lock.
  *
  * <p>The slot of a row that is removed meanwhile must keep its vector until {@link #removed} gives
  * it back: the new tree may be reading it.

@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the leaves of a query from pieces of its text, so many at most. Confined to one query. */
+/**
+ * Builds a limited number of query leaves from pieces of the query's text. Confined to one query.
+ */
 final class QueryWords {
   /** Words of a query with operators. Each takes 8 KiB while texts are searched. */
   static final int MOST_WORDS = 1_000;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The live heap outside the cache after a full garbage collection. It includes unaccounted memory,
- * such as the row locks of a large transaction. A JVM makes such a collection when it is short of
- * memory, and makes one after the other unless somebody gives way. Thread-safe.
+ * such as the row locks of a large transaction. A JVM that is short of memory repeats such
+ * collections until the cache shrinks. Thread-safe.
  */
 final class HeapPressure {
   /** Collectors of the whole heap; the others leave garbage, so that what they find says little. */

@@ -283,7 +283,7 @@ public final class SegmentReads {
     int row = -1;
     for (long step = in.getVarLong(); step != 0; step = in.getVarLong()) {
       if (step < 0 || step >= counts.length - row) {
-        throw in.corrupt("reads of a row behind row " + row);
+        throw in.corrupt("reads of a row after row " + row);
       }
       row += (int) step;
       counts[row] = (byte) in.getByte();

@@ -10,9 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A sequence at work. Values are handed out of a range whose end, the ceiling, has gone to the log
- * before, so that no value is handed out twice even after a crash; what is left of the range is
- * lost then. Thread-safe.
+ * The runtime state of a sequence. Values come from a range whose end, the ceiling, is already
+ * logged, so a crash skips the rest of the range and never repeats a value. Thread-safe.
  */
 public final class SequenceState {
   /** Values that are reserved beyond those asked for. */

@@ -218,7 +218,7 @@ public final class Encryption {
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           folder
               + " holds a backup from before the database was encrypted; choose another folder, and"
-              + " delete that one once nobody needs it");
+              + " delete that one when it is no longer needed");
     }
     try {
       other.createFolders(folder);

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the keys of schemas with a backup to another machine, which has the same master key but
- * not the parts that lie beside it. They travel sealed, for each a u32 number and its bytes, and
- * get onto no disk but in new parts. Confined to one thread.
+ * Transfers schema keys with a backup to another machine, which has the same master key but not the
+ * key parts. They are sent encrypted, each as a u32 number and its bytes, and reach the disk only
+ * as new parts. Confined to one thread.
  */
 public final class KeyHandover {
   private static final byte[] PURPOSE = "keys of schemas".getBytes(StandardCharsets.US_ASCII);
@@ -112,7 +112,7 @@ public final class KeyHandover {
     if (opened == null) {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED,
-          "the keys that came with the copy are not those of its database");
+          "the received encryption keys do not belong to the copied database");
     }
     Map<Integer, DataKey> keys = new HashMap<>();
     ByteBuffer in = ByteBuffer.wrap(opened).order(ByteOrder.LITTLE_ENDIAN);

@@ -14,10 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encrypts the files that a database has from before, and again those whose schema has got a key of
- * its own since. Each is written anew under a temporary name, synced, and takes the place of the
- * plain one. A crash between any two steps leaves one of both, whole, and the next opening goes on.
- * Confined to one thread.
+ * Encrypts the plain files of an existing database, and re-encrypts those whose schema has got its
+ * own key. Each is rewritten under a temporary name, synced and renamed. A crash leaves either
+ * version complete, and the next opening resumes. Confined to one thread.
  *
  * <ol>
  *   <li>{@link #begin}, while nobody else uses the database: the wrapped keys, then the few files
@@ -102,10 +101,12 @@ public final class PlainFileWork {
         return true;
       }
       encryption.complete(true);
-      LOGGER.info("{} is encrypted: {} files were written anew", directory, files);
+      LOGGER.info("{} is encrypted: {} files were rewritten", directory, files);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn(
-          "{} is not encrypted whole; the next opening goes on: {}", directory, e.toString());
+          "{} is only partly encrypted; encryption resumes at the next opening: {}",
+          directory,
+          e.toString());
     }
     return false;
   }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * The files of databases and backups that are never sealed as a whole: people write them, they say
- * nothing of the rows, or what they hold is sealed piece by piece. Stateless.
+ * The files of databases and backups that are not encrypted as a whole, because users edit them,
+ * they hold no row data, or their entries are encrypted individually. Stateless.
  */
 final class PlainFiles {
   private static final Set<String> NAMES =

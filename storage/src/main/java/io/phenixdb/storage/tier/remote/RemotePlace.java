@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The objects of one place in the network, as far as this database has made them. What is known of
- * each stands in the name of its local file, so that nothing has to be listed and a crash between
- * any two steps loses and doubles nothing:
+ * The objects that this database has created in one remote location. The name of a local file holds
+ * the state of each, so no listing is needed, and a crash between any two steps loses and
+ * duplicates nothing:
  *
  * <pre>
  *   NAME        written, and waits to be stored

@@ -26,9 +26,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of COLD: files of a folder, but for those of places that are in the network. Where a
- * place is stands in a file of its local folder; without it, as in a restored database, the folder
- * has everything. Thread-safe; the caller closes it.
+ * The objects of the COLD tier, in a local folder or in remote locations. A file in a location's
+ * local folder holds its address. Without that file, as in a restored database, all objects are
+ * local. Thread-safe; the caller closes it.
  */
 public final class RemotePlaces implements ObjectStore, AutoCloseable {
   private final Disk disk;

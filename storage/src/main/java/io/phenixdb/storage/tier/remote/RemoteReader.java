@@ -27,9 +27,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ranges of objects with few requests: ranges that lie close together are one, several are
- * under way at once, and what has come stays in memory for a moment and in the cache on disk for
- * longer. Thread-safe; the caller closes it.
+ * Reads ranges of remote objects. It coalesces nearby ranges, sends requests concurrently, and
+ * caches the responses briefly in memory and longer on disk. Thread-safe; the caller closes it.
  */
 final class RemoteReader implements AutoCloseable {
   /** Requests under way, of all readers of a database. */

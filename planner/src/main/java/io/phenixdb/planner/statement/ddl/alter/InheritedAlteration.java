@@ -44,9 +44,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans one action of ALTER TABLE for a table that inherits, is inherited or is of a type. What a
- * table has from its parents or its type cannot change there alone; a change of a parent goes on to
- * its children, in a stage for each table. Used once.
+ * Plans one action of ALTER TABLE for a child, parent or typed table. Inherited properties cannot
+ * change in the child alone. A change of a parent propagates to its children, in a stage for each
+ * table. Used once.
  */
 public final class InheritedAlteration {
   private static final String TAG = "ALTER TABLE";

@@ -35,7 +35,9 @@ public record TypePlanner(DdlScope scope) {
       String label = label(node);
       if (labels.contains(label)) {
         throw StatementErrors.at(
-            node, SqlState.UNIQUE_VIOLATION, "the label \"" + label + "\" stands there twice");
+            node,
+            SqlState.UNIQUE_VIOLATION,
+            "the label \"" + label + "\" is specified more than once");
       }
       labels.add(label);
     }

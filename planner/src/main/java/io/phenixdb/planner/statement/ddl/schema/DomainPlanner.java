@@ -64,7 +64,7 @@ public record DomainPlanner(DdlScope scope) {
       throw StatementErrors.unsupported(
           statement,
           "a domain cannot have a linguistic collation",
-          "write COLLATE behind each column");
+          "write COLLATE after each column");
     }
     TypeDefinition domain =
         new TypeDefinition(

@@ -21,7 +21,8 @@ import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Plans an exclusion constraint or a deferrable key, each of which an index stands for. Used once.
+ * Plans an exclusion constraint or a deferrable key, each of which is backed by an index. Used
+ * once.
  */
 record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint constraint) {
 

@@ -33,7 +33,7 @@ public record VersioningPlanner(DdlScope scope) {
         throw invalid(
             period == null ? times.getFirst() : period,
             "the table keeps no history",
-            "write WITH SYSTEM VERSIONING behind the columns");
+            "write WITH SYSTEM VERSIONING after the columns");
       }
       return;
     }

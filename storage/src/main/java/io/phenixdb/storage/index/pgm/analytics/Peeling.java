@@ -5,11 +5,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Core numbers by several threads, level by level (Kabir and Madduri, Parallel k-core Decomposition
- * on Multicore Platforms, 2017): the vertices of the least degree are taken away by all threads at
- * the same time, each with those that fall to that degree by its doing; then comes the next degree.
- * Those that are left are gone through once or twice a level, over all levels about as many as
- * there are edges. O(|V| + |E|).
+ * Parallel core decomposition (Kabir and Madduri, Parallel k-core Decomposition on Multicore
+ * Platforms, 2017). At each level, all threads remove the vertices of the least degree, and those
+ * that fall to that degree as a result. The remaining vertices are scanned once or twice a level.
+ * O(|V| + |E|).
  */
 final class Peeling {
   private static final VarHandle DEGREES = MethodHandles.arrayElementVarHandle(int[].class);

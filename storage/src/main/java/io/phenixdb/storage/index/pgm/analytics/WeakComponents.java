@@ -10,11 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Components without directions, as trees whose roots are joined edge by edge. Most edges of most
- * graphs lie in one great component: it is found by the first edges of each vertex, and its
- * vertices need no look at the others (Sutton, Ben-Nun and Barak, Optimizing Parallel Graph
- * Connectivity Computation via Subgraph Sampling, IPDPS 2018). That needs the edges by either of
- * their ends, and is left out where they are not there.
+ * Weakly connected components by union-find. The first edges of each vertex identify the giant
+ * component, whose other edges are skipped (Sutton, Ben-Nun and Barak, Optimizing Parallel Graph
+ * Connectivity Computation via Subgraph Sampling, IPDPS 2018). This shortcut is used only if the
+ * edges are indexed in both directions.
  *
  * <p>Several threads join at the same time. A parent comes before its children, so that the root of
  * a component is its first vertex in the end, whoever has joined what.

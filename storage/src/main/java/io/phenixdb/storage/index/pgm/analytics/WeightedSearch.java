@@ -4,10 +4,9 @@ import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import java.util.Arrays;
 
 /**
- * The least sums of weights from one vertex: Dijkstra's algorithm, and delta-stepping while many
- * vertices wait and there are threads for them. Both end at the same distances: the least sum,
- * added up from the source on, does not depend on the order in which paths are looked at, for no
- * weight is negative and rounding keeps the order of sums.
+ * Single-source shortest paths by Dijkstra's algorithm, or by delta-stepping while the frontier is
+ * large and threads are available. Both give the same distances, because no weight is negative and
+ * rounding is monotonic.
  */
 final class WeightedSearch {
   /** Vertices that wait at the same time for several threads to pay. */

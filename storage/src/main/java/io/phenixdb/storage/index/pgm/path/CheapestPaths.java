@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cheapest so many paths to each destination, cheapest first: Dijkstra's algorithm over partial
- * paths in a binary heap, ties in the order of their finding.
+ * The k cheapest paths to each destination, cheapest first: Dijkstra's algorithm over partial paths
+ * in a binary heap, with ties in the order of discovery.
  *
  * <p>For WALK a state - a vertex and the hops that still matter for the bounds - is left at most
  * {@code count} times, as the k cheapest walks to a vertex extend k cheapest walks to its

@@ -6,8 +6,8 @@ import io.phenixdb.storage.index.pgm.LongIds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first so many paths to each destination, by breadth-first search over partial paths: shorter
- * paths are reported first.
+ * The k shortest paths to each destination, shortest first, by breadth-first search over partial
+ * paths.
  *
  * <p>Pruned (shortest walks): a state is a vertex and how many hops of the minimum are done; each
  * state is entered at most {@code wanted} times. Exhaustive (restrictive modes): every path that

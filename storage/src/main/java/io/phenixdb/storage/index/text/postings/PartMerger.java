@@ -8,8 +8,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Makes one part of several: the documents of the first, then those of the next, without the rows
- * that are gone. The words come together like the cards of sorted stacks. Confined to one thread.
+ * Merges several parts into one: concatenates their documents without the deleted rows, and
+ * combines their words by a k-way merge. Confined to one thread.
  */
 final class PartMerger {
   /** Bytes by which the first document of a word may grow when it gets another number. */
