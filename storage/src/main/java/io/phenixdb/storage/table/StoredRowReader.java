@@ -43,8 +43,12 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   private final KeyEncoder encoder = new KeyEncoder();
 
   private long snapshot;
+
+  // Set only during a read: an idle prepared statement must not retain flushed delta chunks.
   private TableContents contents = TableContents.EMPTY;
   private @Nullable RowPage page;
+
+  private Tier foundTier = Tier.HOT;
   private long found;
   private boolean several;
   private int random;
@@ -91,9 +95,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
 
   /** The tier of the row that was found last. */
   public Tier foundTier() {
-    RowPage of = page;
-    RowBlock block = of == null ? null : of.block(found);
-    return block == null ? Tier.HOT : block.tier();
+    return foundTier;
   }
 
   /** As {@link PointReader#read(long, ColumnVector[])}, for the rows that a timestamp sees. */
@@ -102,7 +104,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
       return PointReader.UNDECIDED;
     }
     begin(timestamp);
-    return index.find(key, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns);
+    return end(index.find(key, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns));
   }
 
   /**
@@ -116,13 +118,13 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
     }
     begin(timestamp);
     if (hashed) {
-      return index.find(key, 0, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns);
+      return end(index.find(key, 0, encoder, this) == 0 ? PointReader.ABSENT : fetch(columns));
     }
     index.forEachSorted(key, 0, encoder, this);
     if (several) {
-      return PointReader.UNDECIDED;
+      return end(PointReader.UNDECIDED);
     }
-    return found == 0 ? PointReader.ABSENT : fetch(columns);
+    return end(found == 0 ? PointReader.ABSENT : fetch(columns));
   }
 
   /** Sorts the newest rows into the index if they are few; false when it lacks some. */
@@ -145,6 +147,12 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
     contents = store.contents();
     found = 0;
     several = false;
+  }
+
+  private int end(int result) {
+    contents = TableContents.EMPTY;
+    page = null;
+    return result;
   }
 
   @Override
@@ -175,6 +183,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
     if (of == null || block == null) {
       return PointReader.UNDECIDED;
     }
+    foundTier = block.tier();
     int offset = of.offset(found);
     int width = selection.ids().length;
     for (int i = 0; i < width; i++) {
