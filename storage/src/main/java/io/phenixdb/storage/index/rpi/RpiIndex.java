@@ -375,8 +375,9 @@ public final class RpiIndex implements VectorIndex {
     Calibrator due = locked(this::dueCalibrator);
     if (due != null) {
       // It searches a version of the tree, as others do: nobody waits for it.
+      long before = upkeep.allChanges() + state.fresh().count();
       calibration = due.measure();
-      upkeep.measured(store.size());
+      upkeep.measured(store.size(), upkeep.allChanges() + state.fresh().count() - before);
     }
     graphPolicy().maintain(MAX_FRESH_LIMIT);
   }

@@ -17,6 +17,9 @@ public final class IndexUpkeep {
   /** Changes since the last measurement, as a share of the rows, that make the next one due. */
   private static final double MEASURE_AFTER = 0.1;
 
+  /** Under continuous writes, measurements take about one part in so many of the time. */
+  private static final int BACKOFF = 20;
+
   private final VectorStore store;
   private final Remover remover;
   private final ReentrantLock lock = new ReentrantLock();
@@ -26,6 +29,7 @@ public final class IndexUpkeep {
 
   private long changes;
   private boolean measurementDue;
+  private volatile long changesWhileMeasuring;
   private final AtomicLong allChanges = new AtomicLong();
 
   /** Takes a row out of the store and the structure. */
@@ -117,12 +121,13 @@ public final class IndexUpkeep {
   }
 
   /**
-   * Whether to measure now; if so, counting begins anew. Under the lock.
+   * Whether to measure now; if so, the count of changes is reset. Under the lock.
    *
    * @param rows in the structure
    */
   public boolean takeMeasurementDue(long rows) {
-    boolean due = measurementDue || changes > rows * MEASURE_AFTER;
+    long backoff = Math.min(rows, BACKOFF * changesWhileMeasuring);
+    boolean due = measurementDue || changes > Math.max(rows * MEASURE_AFTER, (double) backoff);
     if (due) {
       changes = 0;
       measurementDue = false;
@@ -130,8 +135,13 @@ public final class IndexUpkeep {
     return due;
   }
 
-  /** After a measurement, which a saved structure lacks until now. */
-  public void measured(long rows) {
+  /**
+   * After a measurement, which a saved structure lacks until now.
+   *
+   * @param concurrentChanges rows that were added or removed while it ran
+   */
+  public void measured(long rows, long concurrentChanges) {
+    changesWhileMeasuring = concurrentChanges;
     allChanges.addAndGet(rows);
   }
 }
