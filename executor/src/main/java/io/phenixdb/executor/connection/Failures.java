@@ -16,6 +16,9 @@ final class Failures {
               "the process ran out of memory in this statement; give the JVM more heap (-Xmx) or"
                   + " narrow the statement",
               memory);
+      // The JVM wraps one that strikes in a class initializer, or twice in a try with resources.
+      case Throwable wrapper when wrapper.getCause() instanceof OutOfMemoryError memory ->
+          translate(memory);
       case StackOverflowError depth ->
           new DatabaseException(
               SqlState.STATEMENT_TOO_COMPLEX,
