@@ -154,6 +154,22 @@ class WideRowsTest {
   }
 
   @Test
+  void aCommitLargerThanTheHeapIsFedAndReadWithShards() throws Exception {
+    Files.createDirectories(folder.resolve("data"));
+    Files.writeString(folder.resolve("data/settings.properties"), "change_feed = on");
+    try (ServerProcess server = start(HEAP);
+        Connection connection = server.connect()) {
+      run(
+          connection,
+          TABLE,
+          "ALTER DATABASE ADD SHARDS 2",
+          "ALTER TABLE doc SET DISTRIBUTED BY (id)",
+          ROWS);
+      assertEquals(1000, number(connection, INTACT + "FROM TABLE(CHANGES('doc')) doc"));
+    }
+  }
+
+  @Test
   void blocksAndLogRecordsOfALargerHeapAreReadInParts() throws Exception {
     try (ServerProcess server = start("4g");
         Connection connection = server.connect()) {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ interface FeedSources {
   /** What a commit has changed in one table on one shard. */
   record Part(long timestamp, TableChanges changes) {
     long rows() {
-      return MovedRows.count(changes.removed()) + MovedRows.count(changes.added());
+      return LazyBatches.countRows(changes.removed()) + LazyBatches.countRows(changes.added());
     }
   }
 

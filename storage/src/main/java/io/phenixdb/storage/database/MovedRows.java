@@ -1,5 +1,7 @@
 package io.phenixdb.storage.database;
 
+import static io.phenixdb.storage.transaction.journal.LazyBatches.countRows;
+
 import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
@@ -45,11 +47,12 @@ final class MovedRows {
    * table.
    */
   static boolean areOnlyChange(List<TableChanges> parts) {
-    List<TableChanges> sources = parts.stream().filter(part -> count(part.removed()) > 0).toList();
+    List<TableChanges> sources =
+        parts.stream().filter(part -> countRows(part.removed()) > 0).toList();
     if (sources.size() != 1
-        || count(sources.getFirst().added()) > 0
-        || count(sources.getFirst().removed())
-            != parts.stream().mapToLong(part -> count(part.added())).sum()) {
+        || countRows(sources.getFirst().added()) > 0
+        || countRows(sources.getFirst().removed())
+            != parts.stream().mapToLong(part -> countRows(part.added())).sum()) {
       return false;
     }
     List<Arrivals> targets = parts.stream().map(Arrivals::new).toList();
@@ -70,10 +73,6 @@ final class MovedRows {
       }
     }
     return false;
-  }
-
-  static long count(List<ChangedRows> batches) {
-    return batches.stream().mapToLong(batch -> batch.rows().size()).sum();
   }
 
   private static boolean areEqual(ChangedRows left, int row, ChangedRows right, int other) {

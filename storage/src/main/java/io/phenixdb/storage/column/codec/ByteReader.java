@@ -155,6 +155,12 @@ public final class ByteReader {
     return bytes;
   }
 
+  /** Copies the remaining bytes to a buffer, and returns that buffer. */
+  public ByteBuffer transferTo(ByteBuffer target) {
+    need(remaining());
+    return target.put(buffer);
+  }
+
   /** A text that {@link ByteWriter#putString} wrote. */
   public String getString() {
     return new String(getBytes(getCount(1)), StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.log.effects;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.runtime.file.DiskFailure;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * stay. Confined to one thread.
  */
 public final class CommitParts {
-  private static final long MAX_HELD_BYTES = 32L << 20;
+  /** Small beside the heap: the replica and the change feed of every shard may hold as much. */
+  private static final long MAX_HELD_BYTES = Batch.TARGET_BYTES;
 
   private final @Nullable ScratchFiles files;
   private final long maxHeldBytes;

@@ -103,27 +103,31 @@ final class FeedCommit {
     if (from < windowStart || to > windowStart + window.length) {
       long start = requireNonNull(places.floorKey(from));
       long end = requireNonNullElse(places.ceilingKey(to), size);
-      window = UninterruptibleCall.call(() -> load(start, end));
+      ByteBuffer parts = ByteBuffer.allocate(Math.toIntExact(end - start));
+      long overlap = start < windowStart ? 0 : windowStart + window.length - start;
+      if (overlap > 0) {
+        parts.put(window, (int) (start - windowStart), (int) overlap);
+      }
+      UninterruptibleCall.run(() -> fill(parts, start + parts.position()));
+      window = parts.array();
       windowStart = start;
     }
     return new ByteReader(ByteBuffer.wrap(window).position((int) (from - windowStart)), this);
   }
 
-  private byte[] load(long start, long end) {
-    ByteBuffer parts = ByteBuffer.allocate(Math.toIntExact(end - start));
+  private void fill(ByteBuffer parts, long start) {
     Iterator<JournalQueue.Place> expected = places.tailMap(start).values().iterator();
     queue.readFrom(
         requireNonNull(places.get(start)),
         (place, in) ->
             place.equals(expected.next())
                 && Header.read(in).logIndex() == logIndex
-                && parts.put(in.getBytes(in.remaining())).hasRemaining());
+                && in.transferTo(parts).hasRemaining());
     if (parts.hasRemaining()) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "retention has deleted commit " + logIndex + " from the change feed while it was read");
     }
-    return parts.array();
   }
 
   @Override

@@ -42,13 +42,15 @@ final class FeedContent {
   /** Keeps the batches of a small commit, and only the offsets of those of a large one. */
   private List<ChangedRows> readBatches(FeedCommit commit, FeedCommit.Cursor in) {
     List<Supplier<ChangedRows>> batches = new ArrayList<>();
+    long rows = 0;
     for (long left = in.read(ByteReader::getVarLong); left != 0; left--) {
       long start = in.offset();
       ChangedRows batch = in.read(this::readBatch);
       long end = in.offset();
+      rows += batch.rows().size();
       batches.add(commit.hasOnePart() ? () -> batch : () -> readBatch(commit.bytes(start, end)));
     }
-    return new LazyBatches(batches);
+    return new LazyBatches(batches, rows);
   }
 
   private ChangedRows readBatch(ByteReader in) {

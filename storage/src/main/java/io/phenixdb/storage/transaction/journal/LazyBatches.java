@@ -10,8 +10,10 @@ import java.util.stream.IntStream;
 /** Batches of the change feed that are read on each access. Confined to one thread. */
 public final class LazyBatches extends AbstractList<ChangedRows> {
   private final List<Supplier<ChangedRows>> batches;
+  private final long rows;
 
-  LazyBatches(List<Supplier<ChangedRows>> batches) {
+  LazyBatches(List<Supplier<ChangedRows>> batches, long rows) {
+    this.rows = rows;
     this.batches = batches;
   }
 
@@ -21,7 +23,14 @@ public final class LazyBatches extends AbstractList<ChangedRows> {
     for (List<ChangedRows> list : lists) {
       IntStream.range(0, list.size()).forEach(index -> all.add(() -> list.get(index)));
     }
-    return new LazyBatches(all);
+    return new LazyBatches(all, lists.stream().mapToLong(LazyBatches::countRows).sum());
+  }
+
+  /** Counts the rows of any list without reading batches from the feed. */
+  public static long countRows(List<ChangedRows> list) {
+    return list instanceof LazyBatches lazy
+        ? lazy.rows
+        : list.stream().mapToLong(batch -> batch.rows().size()).sum();
   }
 
   @Override

@@ -92,11 +92,13 @@ final class QueueEntries {
   }
 
   private ByteReader checked(byte[] content, long number) {
-    byte[] entry = null;
+    ByteBuffer entry = null;
     if (isWhole(content, false)) {
-      entry = Arrays.copyOfRange(content, Integer.BYTES, content.length);
+      entry = ByteBuffer.wrap(content).position(Integer.BYTES);
     } else if (isWhole(content, true)) {
-      entry = encryption.openEntry(Arrays.copyOfRange(content, Integer.BYTES, content.length));
+      byte[] plain =
+          encryption.openEntry(Arrays.copyOfRange(content, Integer.BYTES, content.length));
+      entry = plain == null ? null : ByteBuffer.wrap(plain);
     }
     if (entry == null) {
       throw new DatabaseException(
