@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
@@ -24,6 +25,7 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -356,5 +358,30 @@ class PointReaderTest {
         last[id] = visits;
       }
     }
+  }
+
+  @Test
+  void anIdleReaderRetainsNoRowsThatACheckpointHasFlushed() {
+    try (StorageEngine engine = open()) {
+      Tables.create(engine, PERSON);
+      Tables.insert(engine, PERSON, person(1), person(2), person(3));
+      PointReader reader = reader(engine, List.of(0), 1);
+      WeakReference<byte[]> emails = valuesAround(reader, 1);
+      // With a gap in the rows, the cache gets a copy of the values.
+      try (Transaction transaction = Tables.begin(engine)) {
+        Tables.delete(transaction, PERSON, 2);
+        transaction.commit();
+      }
+      engine.checkpoint();
+      System.gc();
+      assertNull(emails.get());
+      assertEquals(List.of("p3@x.org"), read(reader, 3L, 1));
+    }
+  }
+
+  private static WeakReference<byte[]> valuesAround(PointReader reader, long key) {
+    @Nullable ColumnVector[] columns = new @Nullable ColumnVector[1];
+    assertTrue(reader.read(null, key, columns) >= 0);
+    return new WeakReference<>(((BytesColumn) Objects.requireNonNull(columns[0])).bytes());
   }
 }

@@ -66,4 +66,16 @@ class IndexUpkeepTest {
     assertTrue(upkeep.takeMeasurementDue(100));
     assertFalse(upkeep.takeMeasurementDue(100));
   }
+
+  @Test
+  void changesDuringAMeasurementPostponeTheNextUntilAllRowsHaveChangedAtMost() {
+    upkeep.measured(100, 2);
+    upkeep.changed(40);
+    assertFalse(upkeep.takeMeasurementDue(100));
+    upkeep.changed(1);
+    assertTrue(upkeep.takeMeasurementDue(100));
+    upkeep.measured(100, 50);
+    upkeep.changed(101);
+    assertTrue(upkeep.takeMeasurementDue(100));
+  }
 }
