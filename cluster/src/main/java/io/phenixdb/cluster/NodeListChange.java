@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>A node that comes must have copied the database, which this waits for.
- *   <li>Most nodes of the new list must answer: otherwise nobody could commit any more.
- *   <li>If this node is to leave, another one leads first, and is asked to go on.
+ *   <li>A quorum of the new list must answer, or no commit would be possible.
+ *   <li>If this node is to leave, it transfers leadership and asks the new leader to continue.
  *   <li>Ratis lets the new node catch up, has a majority of both lists agree to both, then one of
  *       the new list to that alone.
  * </ol>

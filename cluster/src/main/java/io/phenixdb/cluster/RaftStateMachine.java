@@ -46,16 +46,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the entries of Ratis's log to a {@link SharedLog.Reader}. What Ratis calls a snapshot is
- * only a note here of how far the database is safe on this node's disk.
+ * Gives the entries of Ratis's log to a {@link SharedLog.Reader}. A Ratis snapshot is only a marker
+ * of the entry up to which the database is durable on this node.
  */
 final class RaftStateMachine extends BaseStateMachine {
   private static final Logger LOGGER = LoggerFactory.getLogger(RaftStateMachine.class);
 
-  /** Other nodes can have no more of the log kept for them than this: then they copy anew. */
+  /** The most log that other nodes can reserve. Beyond it, they must copy the database again. */
   private static final long MAX_KEPT_BYTES = 8L << 30;
 
-  /** After so long it is said once more that a node does not answer. */
+  /** The interval between warnings about an unresponsive node. */
   private static final long SILENCE_NANOS = 600_000_000_000L;
 
   /** A node that is being added gets one notice, or some when it is slow to answer. */
@@ -85,10 +85,10 @@ final class RaftStateMachine extends BaseStateMachine {
 
   private volatile String nodes = "";
 
-  /** What becomes of the node. */
+  /** Receives the events that change the state of the node. */
   interface Fate {
     /**
-     * Entries are missing that the others have no longer.
+     * The other nodes have purged entries that this one lacks.
      *
      * @param firstIndex the first that they have
      */
@@ -110,7 +110,6 @@ final class RaftStateMachine extends BaseStateMachine {
     void notListed();
   }
 
-  /** A machine that has been given nothing yet. */
   RaftStateMachine(SharedLog.Reader reader, Membership membership, Fate fate) {
     this.reader = reader;
     this.membership = membership;
@@ -255,7 +254,7 @@ final class RaftStateMachine extends BaseStateMachine {
     fate.failed(DiskFailure.of("cannot write the log of the cluster", reason));
   }
 
-  /** Asked for its moment alone: when this node has everything that was in the log. */
+  /** A read barrier: it completes when this node has applied all committed entries. */
   @Override
   public CompletableFuture<Message> query(Message request) {
     return failed ? refusal() : CompletableFuture.completedFuture(Message.EMPTY);
@@ -318,7 +317,7 @@ final class RaftStateMachine extends BaseStateMachine {
     return durable.get();
   }
 
-  /** With a note Ratis lets go of the entries up to it. */
+  /** A snapshot would let Ratis purge the entries up to it. */
   private boolean isNeeded(TermIndex last) {
     return inUse.first() <= last.getIndex() && bytesSinceNote < MAX_KEPT_BYTES;
   }
@@ -381,7 +380,7 @@ final class RaftStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Told every few seconds while a node does not answer. */
+  /** Called every few seconds while a node does not answer. */
   @Override
   public void notifyFollowerSlowness(RoleInfoProto role, RaftPeer silent) {
     long now = System.nanoTime();

@@ -12,7 +12,7 @@ import javax.sql.PooledConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source of connections to one URL, a bean for containers and pools; it does not pool by itself.
+ * A data source for one URL, as a bean for containers and pools. It does not pool connections.
  * Thread-safe once it is configured.
  */
 public class PhenixDataSource implements DataSource, ConnectionPoolDataSource {

@@ -15,9 +15,9 @@ import javax.sql.StatementEventListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that a pool keeps. It gives one handle at a time; closing that rolls open work back,
- * tells the pool and leaves the connection open. A pool's listeners may be called from any thread;
- * the rest is for one thread at a time.
+ * A connection that a pool keeps. It has one logical connection at a time. Closing that rolls back,
+ * notifies the pool and leaves the physical connection open. A pool's listeners may be called from
+ * any thread; the rest is for one thread at a time.
  */
 final class PhenixPooledConnection implements PooledConnection {
   private final PhenixConnection physical;

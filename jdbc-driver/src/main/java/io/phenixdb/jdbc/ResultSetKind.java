@@ -7,7 +7,8 @@ import java.sql.SQLWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What kind of result sets a statement has: updatable ones always scroll, none is sensitive.
+ * The type and concurrency of a statement's result sets. Updatable ones are always scrollable, and
+ * none is sensitive.
  *
  * @param warning that it is another kind than was asked for, or null
  */

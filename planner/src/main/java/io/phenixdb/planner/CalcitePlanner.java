@@ -81,10 +81,9 @@ import org.jspecify.annotations.Nullable;
  * The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe.
  *
  * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
- * that planning reads, and the statistics version. A kept plan is made anew when one of its lookups
- * in the catalog has another result, or when a table that it reads has grown or shrunk to another
- * order of magnitude, since the plan was chosen by its size. Statements that differ only in
- * literals share the plans of their template.
+ * that planning reads, and the statistics version. A cached plan is invalidated when one of its
+ * catalog lookups has another result, or when the size of a table that it reads changes by an order
+ * of magnitude. Statements that differ only in literals share the plans of their template.
  */
 public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;

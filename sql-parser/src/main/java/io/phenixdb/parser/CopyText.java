@@ -4,8 +4,8 @@ import io.phenixdb.parser.text.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a COPY FROM STDIN, whose rows begin on the line behind its semicolon. The rows are
- * not SQL, so the grammar must not see them.
+ * The text of a COPY FROM STDIN, whose rows begin on the line after its semicolon. The rows are not
+ * SQL, so the grammar must not see them.
  *
  * @param statement with what goes before it, so that positions count from the text's beginning
  * @param data the rows

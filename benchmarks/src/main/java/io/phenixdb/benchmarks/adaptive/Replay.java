@@ -1,7 +1,7 @@
 package io.phenixdb.benchmarks.adaptive;
 
 /**
- * What replaying a trace took.
+ * The cost of replaying a trace.
  *
  * @param misses lookups whose block was not in memory
  * @param meanMicros CPU time of a lookup, which other programs disturb less than the clock's

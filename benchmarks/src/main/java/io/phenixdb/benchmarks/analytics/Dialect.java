@@ -3,7 +3,7 @@ package io.phenixdb.benchmarks.analytics;
 import java.util.function.UnaryOperator;
 
 /**
- * What a database needs written differently from the standard SQL of the queries.
+ * The differences between a database's SQL and the standard SQL of the queries.
  *
  * @param textType of texts of any length below 200
  * @param datesAsText whether dates are texts

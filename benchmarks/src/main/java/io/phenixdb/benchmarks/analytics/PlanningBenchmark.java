@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
 /**
- * Statements as text: point selects with changing literals on every database, and the time to plan
- * statements that no cache knows. PhenixDB plans for {@code EXPLAIN}, each text with a comment or a
+ * Measures unprepared statements: point selects with changing literals on every database, and
+ * planning without a cache hit. PhenixDB plans for {@code EXPLAIN}, each text with a comment or a
  * name that was not there before.
  */
 public final class PlanningBenchmark implements Benchmark {

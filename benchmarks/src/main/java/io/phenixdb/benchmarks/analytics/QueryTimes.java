@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * What the queries took on one database.
+ * The query times of one database.
  *
  * @param seconds by query; a query that was given up stands with the limit, one that the database
  *     cannot run is missing

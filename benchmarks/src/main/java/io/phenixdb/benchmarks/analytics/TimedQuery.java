@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Runs queries to their last row and cancels those that take too long.
  *
- * <p>Each has a query timeout as well, for Derby, which has no {@link Statement#cancel}: a second
- * behind the limit, since others call their own timeout by many names.
+ * <p>Each also has a query timeout, because Derby has no {@link Statement#cancel}. It is a second
+ * longer than the limit, since other databases report their timeouts inconsistently.
  */
 final class TimedQuery implements AutoCloseable {
   private final ScheduledExecutorService watch =

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What alarms are worth by the standard profile of the Numenta Anomaly Benchmark (Lavin and Ahmad
- * 2015). The first alarm in a window earns up to 1, the more the earlier; a window without one
- * costs 1; an alarm outside costs 0.11, less shortly behind a window. The first 15 % of the rows,
- * at most 750, do not count.
+ * The score of alarms under the standard profile of the Numenta Anomaly Benchmark (Lavin and Ahmad
+ * 2015). The first alarm in a window earns up to 1, and an earlier one earns more. A window without
+ * an alarm costs 1. A false alarm costs 0.11, or less shortly after a window. The first 15 % of the
+ * rows, at most 750, do not count.
  *
  * @param raw the sum of these
  */

@@ -3,7 +3,7 @@ package io.phenixdb.benchmarks.measure;
 import java.util.Locale;
 
 /**
- * What a value has to reach.
+ * The target of a measurement.
  *
  * @param direction whether more or less is better
  * @param limit the value that just meets it, in the measurement's unit

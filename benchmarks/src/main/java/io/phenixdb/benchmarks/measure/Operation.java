@@ -1,6 +1,6 @@
 package io.phenixdb.benchmarks.measure;
 
-/** What is done again and again while the time is taken. Confined to one thread. */
+/** The operation that a benchmark repeats and times. Confined to one thread. */
 @FunctionalInterface
 public interface Operation {
 

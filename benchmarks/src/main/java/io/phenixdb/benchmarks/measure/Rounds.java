@@ -1,7 +1,7 @@
 package io.phenixdb.benchmarks.measure;
 
 /**
- * What rounds of fixed work took.
+ * The times of rounds of fixed work.
  *
  * @param seconds a round, by the clock on the wall
  * @param cpuSeconds a round, CPU time of the calling thread

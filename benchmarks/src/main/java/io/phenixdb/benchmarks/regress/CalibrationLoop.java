@@ -5,9 +5,9 @@ import java.util.Arrays;
 
 /**
  * Work that no change of the database makes faster or slower, and that is like a database's: it
- * allocates, hashes, compares, branches and copies within the processor's caches. What slows the
- * machine down for a while slows it down alike. It calls nothing whose compiled code the database
- * has a say in. A change to it makes all kept figures void. Confined to one thread.
+ * allocates, hashes, compares, branches and copies within the processor's caches. A temporary
+ * slowdown of the machine affects it equally. It calls nothing whose compiled code the database has
+ * a say in. A change to it makes all kept figures void. Confined to one thread.
  */
 final class CalibrationLoop implements Operation {
   private static final int SLOTS = 1 << 13;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What trials say beside the kept figures.
+ * Compares trials with the baseline.
  *
  * @param kept of each path, its time in times of the calibration loop
  * @param now the same by the best rounds of all trials

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * One thing that must stay fast.
+ * A code path that is checked for performance regressions.
  *
  * @param name as the file of figures has it
  * @param reset brings back what the round begins with; its time is not taken

@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rollout URL adds to a prepared point query that it routes without shadowing. Rounds with
- * and without it alternate, and the figure is the median of their ratios.
+ * The overhead of the rollout URL for a prepared point query without shadowing. Rounds with and
+ * without it alternate, and the figure is the median of their ratios.
  */
 public final class RolloutBenchmark implements Benchmark {
   private static final long ROUND_NANOS = 10_000_000;

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 
-/** What the driver's encryption of a numeric column costs in each mode, in a database in memory. */
+/**
+ * The cost of client-side encryption of a numeric column in each mode, on an in-memory database.
+ */
 public final class EncryptedColumnBenchmark implements Benchmark {
   private static final int ROWS = 20_000;
   private static final int ADDITIVE_ROWS = 100;

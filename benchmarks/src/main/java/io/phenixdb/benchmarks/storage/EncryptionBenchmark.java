@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What encryption costs: the same work on a plain and on an encrypted database, in turns, by the
- * CPU time of the process; and how long another master key takes with many segments.
+ * Compares the CPU time of the same work on a plain and an encrypted database, and times a master
+ * key rotation with many segments.
  */
 public final class EncryptionBenchmark implements Benchmark {
   private static final int DIMENSION = 128;

@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/**
- * What keeping history costs: the same work on a table without and on one with it, in memory and in
- * turns, by the CPU time of the process.
- */
+/** Compares the CPU time of the same work on an in-memory table with and without history. */
 public final class HistoryBenchmark implements Benchmark {
   private static final int SCANS = 100;
 

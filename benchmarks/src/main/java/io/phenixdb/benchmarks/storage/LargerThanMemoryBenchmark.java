@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a database does with a hundred million rows and two million vectors in a heap of 512 MB:
- * they are loaded, indexed, read, changed, opened again and checked, each step with its seconds.
+ * Times loading, indexing, reading, updating, reopening and checking a hundred million rows and two
+ * million vectors in a heap of 512 MB.
  */
 public final class LargerThanMemoryBenchmark implements Benchmark {
   private static final int HEAP_MEGABYTES = 512;

@@ -21,7 +21,8 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
 /**
- * What shards cost: reads and commits beside an unsharded table, and how long moves pause writes.
+ * Compares reads and commits of a sharded and an unsharded table, and measures how long moves pause
+ * writes.
  */
 public final class ShardsBenchmark implements Benchmark {
   private static final String UNSHARDED = "PhenixDB without shards";

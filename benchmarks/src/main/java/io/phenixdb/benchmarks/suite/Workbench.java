@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a benchmark is given.
+ * The options and resources of a benchmark run.
  *
  * @param scale how much to measure
  * @param analytic how much the sql suite measures

@@ -9,8 +9,8 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 
 /**
- * The table {@code reading}: each device tells a temperature every ten seconds, which follows the
- * day and has noise of its own. The same rows in each engine. Immutable.
+ * The table {@code reading}: each device reports a temperature every ten seconds, with a daily
+ * cycle and noise. The same rows in each engine. Immutable.
  *
  * @param rows how many there are once it is loaded
  */

@@ -12,7 +12,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hands calls of functions about the catalog over to what knows it. Stateless. */
+/** Dispatches calls of catalog functions to their implementations. Stateless. */
 final class CatalogFunctions {
   private CatalogFunctions() {}
 

@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * The temporary tables of a session: ordinary tables in a schema of its own, which is made with the
- * first of them, looked into before the current schema, and dropped when the session ends. What a
- * crash leaves behind goes when the database is opened again.
+ * first of them, looked into before the current schema, and dropped when the session ends. After a
+ * crash, they are dropped when the database opens.
  */
 public final class TemporaryTables {
   private final SessionServices services;

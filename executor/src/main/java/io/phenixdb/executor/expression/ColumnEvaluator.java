@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 
-/** An input column as it is. */
+/** Returns an input column unchanged. */
 public record ColumnEvaluator(int index, DataType type) implements Evaluator {
   @Override
   public boolean cheap() {

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The channels of LISTEN and NOTIFY as a statement uses them. What it does takes effect when its
- * transaction has committed.
+ * The channels of LISTEN and NOTIFY as a statement uses them. Changes take effect when the
+ * transaction commits.
  */
 public interface SessionChannels {
   /** The session hears of a channel; 22023 for a name that is too long. */

@@ -3,7 +3,7 @@ package io.phenixdb.executor.file;
 import io.phenixdb.storage.column.batch.Batch;
 import org.jspecify.annotations.Nullable;
 
-/** Rows as records of a text, without the line ends behind them. Confined to one thread. */
+/** Formats rows as text records without line terminators. Confined to one thread. */
 public interface RecordText {
 
   /** The record before the first row, or null when there is none. */

@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Watches the health and the costs of a database, and knows its machine. Thread-safe. */
+/** Monitors the health, costs and hardware of a database. Thread-safe. */
 public final class Monitor implements AutoCloseable {
   private static final long PAUSE_MILLIS = 60_000;
   private static final Path ROOT = Path.of("/");

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Rows in temporary files by a hash of their keys: {@link RowPartitioner#PARTITIONS} files, each
  * with rows of its own keys. Small pieces are gathered before they are written. Confined to one
- * thread; whoever takes a file closes it, closing this closes all.
+ * thread. A caller closes the files that it takes, and closing this closes all.
  */
 public final class SpillPartitions implements AutoCloseable {
   private final RowPartitioner partitioner;

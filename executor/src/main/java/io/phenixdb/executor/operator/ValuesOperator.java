@@ -8,7 +8,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of expressions that read no input, evaluated as they are asked for. */
+/** Lazily evaluates rows of expressions that read no input. */
 public record ValuesOperator(List<Rows> batches) implements Operator {
   public ValuesOperator {
     batches = List.copyOf(batches);

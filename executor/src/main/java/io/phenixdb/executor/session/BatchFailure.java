@@ -2,7 +2,7 @@ package io.phenixdb.executor.session;
 
 import io.phenixdb.storage.error.DatabaseException;
 
-/** A batch of which one statement failed: the counts of those before it, and the cause. */
+/** The failure of a statement in a batch, with the update counts of the statements before it. */
 public final class BatchFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final long[] counts;

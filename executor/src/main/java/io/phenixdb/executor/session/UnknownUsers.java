@@ -9,8 +9,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Verifiers for users that do not exist, so that a login does not tell which ones do: each name has
- * a salt of its own for as long as the process lives. Immutable and thread-safe.
+ * Mock verifiers for users that do not exist, which prevent user enumeration. Each name keeps its
+ * salt for the life of the process. Immutable and thread-safe.
  */
 final class UnknownUsers {
   private static final String HMAC = "HmacSHA256";

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between Java objects as JDBC users know them and values in a type's layout. Thread-safe.
+ * Converts between JDBC's Java objects and values in a type's layout. Thread-safe.
  *
  * <p>Java forms: Boolean, Byte/Short/Integer/Long, Float/Double, BigDecimal, String, byte[],
  * LocalDate, LocalTime, LocalDateTime, OffsetDateTime, Period/Duration, UUID, float[] (VECTOR),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting that SET and SHOW know. Immutable.
+ * The definition of a setting for SET and SHOW. Immutable.
  *
  * @param name in lower case
  * @param defaultValue what RESET goes back to

@@ -15,10 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that hold for all sessions of a database, and what ALTER SYSTEM does to them. Who
- * has such settings adds them: the database its own and the defaults of sessions, a server those of
- * its clients. Values are kept with the database, under names that need not be known now.
- * Thread-safe.
+ * The settings that hold for all sessions of a database, and what ALTER SYSTEM does to them. The
+ * database registers its own settings and the session defaults, and a server registers those of its
+ * clients. Values are kept with the database, under names that need not be known now. Thread-safe.
  */
 public final class SystemSettings {
   private final EngineSettings engine;

@@ -6,7 +6,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The rows of {@code sys.embeddings}: how far columns of vectors are behind their texts. */
+/** The rows of {@code sys.embeddings}: the lag of vector columns behind their texts. */
 record EmbeddingRows(Supplier<List<FillStatus>> statuses) {
   void embeddings(Reading reading, RowSink sink) {
     for (FillStatus status : statuses.get()) {

@@ -11,7 +11,7 @@ import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 
-/** What Flyway asks of a database: a migration and its entry in the history are one transaction. */
+/** Flyway's database adapter. A migration and its history entry are one transaction. */
 final class PhenixDatabase extends Database<PhenixConnection> {
   /** The connections that were switched from the default level to READ COMMITTED. */
   private final List<Connection> switched = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.phenixdb.langchain4j;
 import dev.langchain4j.exception.LangChain4jException;
 import java.sql.SQLException;
 
-/** An error of the database, which is the cause; its SQLSTATE says of which kind it is. */
+/** Wraps a database error, whose SQLSTATE gives its kind. */
 public final class PhenixStoreException extends LangChain4jException {
   private static final long serialVersionUID = 1L;
 

@@ -14,9 +14,7 @@ import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Index;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What Liquibase asks of a database; change sets are transactions, also those that change tables.
- */
+/** Liquibase's database adapter. Each change set is a transaction, including its DDL. */
 public final class PhenixDatabase extends AbstractJdbcDatabase {
   private static final String RESERVED =
       "ALL AND ANY ARRAY AS ASC ASYMMETRIC BINARY BOTH CASE CAST CHECK COLLATE COLUMN CONSTRAINT"

@@ -11,7 +11,7 @@ import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** What a failed request means to a user. Stateless. */
+/** Translates failed S3 requests into errors for users. Stateless. */
 final class S3Errors {
   /** The SDK joins the failures of all sources of credentials into one message. */
   private static final Pattern WEB_IDENTITY_FAILURE =

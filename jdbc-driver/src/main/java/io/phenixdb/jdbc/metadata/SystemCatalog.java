@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of {@code DatabaseMetaData} that tell of the database's objects, each from one query
- * over a table of schema {@code sys}, which carries JDBC's own codes. Filters go into the query,
- * except for patterns with escapes. Confined to the connection's thread.
+ * The results of {@code DatabaseMetaData} that list database objects. Each is one query of a {@code
+ * sys} table, which has JDBC's codes. Filters go into the query, except for patterns with escapes.
+ * Confined to the connection's thread.
  */
 public final class SystemCatalog {
   static final ResultColumns TABLES =

@@ -37,9 +37,9 @@ import org.joou.UShort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one column of a cursor in every form that JDBC knows. A subclass, one a family of types,
- * overrides the forms that its type has; the others throw 22018. NULL is handled here: a subclass's
- * {@code read...} methods see values only. Confined to its cursor's thread.
+ * Reads one column of a cursor as any JDBC type. A subclass, one a family of types, overrides the
+ * forms that its type has; the others throw 22018. NULL is handled here: a subclass's {@code
+ * read...} methods see values only. Confined to its cursor's thread.
  */
 abstract class ColumnAccessor implements Cursor.Accessor {
   final ColumnType type;

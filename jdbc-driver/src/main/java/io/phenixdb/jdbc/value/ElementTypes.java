@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The types that {@code Connection.createArrayOf} knows by name. */
+/** The type names that {@code Connection.createArrayOf} accepts. */
 public final class ElementTypes {
   private ElementTypes() {}
 

@@ -5,8 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows behind a COPY FROM STDIN, gathered into statements of bounded size: each is the COPY
- * itself with some of the rows. Confined to a thread.
+ * Splits the rows of a COPY FROM STDIN into COPY statements of bounded size. Confined to a thread.
  */
 final class CopyRows {
   /** A statement may have 16 MiB, of at most three bytes a character. */

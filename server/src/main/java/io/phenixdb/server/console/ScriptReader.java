@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * whether a statement is complete. Confined to a thread.
  *
  * <p>A line that begins with {@code !}, a backslash or a dot between statements is a command of the
- * console, as are the words help, exit and quit. The lines behind a COPY FROM STDIN are its rows,
- * up to a line {@code \.}, whether the statement succeeds or not.
+ * console, as are the words help, exit and quit. The lines after a COPY FROM STDIN are its rows, up
+ * to a line {@code \.}, even if the statement fails.
  */
 final class ScriptReader {
 

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in columns with borders. Widths come from the first {@value #SAMPLE_ROWS} rows, so that a
- * long result is printed as it arrives; longer values behind them are cut.
+ * Rows in columns with borders. Column widths come from the first {@value #SAMPLE_ROWS} rows, so
+ * that a long result can be streamed. Longer values in later rows are truncated.
  */
 final class TablePrinter implements RowPrinter {
   private static final int SAMPLE_ROWS = 1000;

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * The demo from beginning to end: creates a database, takes the tour, closes and reopens it, and
- * says how to go on. Confined to one thread.
+ * Runs the demo: creates a database, runs the tour, reopens the database and prints next steps.
+ * Confined to one thread.
  */
 public final class Demo {
   private final Path directory;

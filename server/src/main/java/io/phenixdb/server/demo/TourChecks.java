@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares what the tour's statements answer with {@link Answers}. A wrong answer is noted and the
- * tour goes on, so that all of them are seen at once. Confined to one thread.
+ * Compares what the tour's statements answer with {@link Answers}. The tour continues after a wrong
+ * answer, so that all are reported together. Confined to one thread.
  */
 final class TourChecks {
   private static final int START = 43;

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.AbstractHandler;
 
 /**
- * Answers Avatica's messages in the form that they come in: JSON or protocol buffers. The content
- * type does not tell, as Avatica's own client gives none for either; the first byte does.
+ * Answers Avatica's messages in the form that they come in: JSON or protocol buffers. The first
+ * byte identifies the format, because Avatica's client sends no content type for either.
  */
 final class AvaticaEndpoint extends AbstractHandler {
   /** Avatica makes several objects of a value that takes two bytes. */

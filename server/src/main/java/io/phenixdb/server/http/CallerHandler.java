@@ -11,9 +11,9 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.HandlerWrapper;
 
 /**
- * Runs requests in the name of the client's thread that has sent them ({@link Caller}), which the
- * driver tells in a header. Without one nothing is known of the client: each request has a caller
- * of its own, and never that of the server's thread, which serves many clients.
+ * Runs each request on behalf of the client thread ({@link Caller}) that the driver names in a
+ * header. Without one nothing is known of the client: each request has a caller of its own, and
+ * never that of the server's thread, which serves many clients.
  */
 final class CallerHandler extends HandlerWrapper {
 

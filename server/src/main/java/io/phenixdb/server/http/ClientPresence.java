@@ -12,11 +12,11 @@ import java.util.function.LongSupplier;
  *
  * <p>The driver keeps a network connection for as long as it lives, and the system closes it when
  * the process ends, however it ends; one that is paused, as in a debugger, keeps it. So a client is
- * gone when it has ended the last of its network connections. This holds for drivers that say so,
- * and only without a proxy in between ({@link SteadyConnection#client}): connections of others end
- * when they have been idle for long.
+ * gone when it has ended the last of its network connections. This applies to drivers that announce
+ * it, and only without a proxy ({@link SteadyConnection#client}). Other connections end after an
+ * idle timeout.
  *
- * <p>While a request is handled nobody reads from its connection, so that {@link #check} looks.
+ * <p>A connection is not read while its request is handled, so {@link #check} polls it.
  */
 final class ClientPresence {
   /** Between the end of the last network connection and that of the client's connection. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a configuration file: the part of TOML 1.0 that has keys with strings, integers and
- * booleans, and comments. What it does not have is refused with the line's number. Stateless.
+ * booleans, and comments. Unsupported syntax is refused with its line number. Stateless.
  */
 final class ConfigFile {
   private static final Pattern LINE = Pattern.compile("([A-Za-z0-9_-]+)\\s*=\\s*(.*)");

@@ -13,8 +13,8 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what pages of other sites make a browser send (403); lets the rest through. Without it
- * any page that a developer looks at could run statements on the database of that machine.
+ * Refuses what pages of other sites make a browser send (403); lets the rest through. Without it,
+ * any web page that a developer visits could run statements on the local database.
  *
  * <p>Browsers name the page's origin in each POST; drivers send none. An origin that is the
  * request's own host is no proof either while the database asks for no password: a foreign name may

@@ -26,7 +26,7 @@ import org.eclipse.jetty.util.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP connection that knows whether its client is there and keeps up.
+ * An HTTP connection that detects a disconnected or slow client.
  *
  * <p>It breaks off a response whose client reads too slowly. Jetty's own limit counts the time that
  * the server takes, and so cuts clients off because the server is busy.

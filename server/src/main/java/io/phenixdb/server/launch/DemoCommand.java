@@ -8,9 +8,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
 
-/**
- * {@code demo [DIR] [--ask QUESTION]}: the demo, in the project's own folder unless told otherwise.
- */
+/** {@code demo [DIR] [--ask QUESTION]}: runs the demo, by default in the project's folder. */
 final class DemoCommand {
   private DemoCommand() {}
 

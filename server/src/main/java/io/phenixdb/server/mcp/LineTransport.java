@@ -31,8 +31,8 @@ import reactor.core.publisher.Mono;
 /**
  * The protocol over two streams, a JSON message or a batch of them a line. Thread-safe.
  *
- * <p>The library has such a transport, but it falls silent for good when two threads answer at
- * once, or when a line is no message, and drops the answers that are due when the input ends.
+ * <p>The library's own transport stops answering when two threads reply at once or a line is
+ * malformed, and drops pending replies at the end of the input.
  */
 final class LineTransport implements McpServerTransport, McpServerTransportProvider {
   private static final Logger LOGGER = LoggerFactory.getLogger(LineTransport.class);

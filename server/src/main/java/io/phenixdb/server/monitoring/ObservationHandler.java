@@ -11,9 +11,8 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers {@code GET /metrics} in Prometheus' text format and {@code GET /health}, with {@code
- * /health/live} and {@code /health/ready} for those who tell them apart: 200 or 503. HEAD gives the
- * same without a body.
+ * Serves {@code GET /metrics} in Prometheus' text format, and {@code /health}, {@code /health/live}
+ * and {@code /health/ready} with status 200 or 503. HEAD gives the same without a body.
  */
 public final class ObservationHandler extends AbstractHandler {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";

@@ -19,8 +19,7 @@ import org.eclipse.jetty.server.handler.AbstractHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /sql} runs one statement, a transaction of its own, and sends its rows as they are
- * read. Thread-safe.
+ * {@code POST /sql} runs one statement in its own transaction and streams its rows. Thread-safe.
  */
 public final class SqlEndpoint extends AbstractHandler {
   private static final String PATH = "/sql";

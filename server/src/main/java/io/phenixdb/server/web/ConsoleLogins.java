@@ -23,11 +23,11 @@ import javax.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is logged in to the console, by the cookie that a browser keeps: a random token, out of reach
- * of scripts and of other sites. Thread-safe.
+ * The console's login sessions, identified by a cookie with a random token that scripts and other
+ * sites cannot read. Thread-safe.
  *
- * <p>A login ends when it is not used for as long as connections may idle, and lets nobody open
- * another connection once its user's password or right to log in has changed.
+ * <p>A login expires after the idle timeout of connections. It cannot open new connections once its
+ * user's password or right to log in has changed.
  */
 final class ConsoleLogins {
   private static final int MAX_LOGINS = 10_000;

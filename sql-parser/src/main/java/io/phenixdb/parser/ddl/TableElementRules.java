@@ -5,7 +5,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * What the grammar of CREATE TABLE cannot express: columns have types, unless a query gives them.
+ * Checks a rule that the grammar of CREATE TABLE cannot express: columns need types, unless a query
+ * supplies them.
  */
 public final class TableElementRules {
 

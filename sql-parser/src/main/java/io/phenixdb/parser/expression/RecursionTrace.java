@@ -25,7 +25,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SEARCH and CYCLE behind a recursive query: columns that trace the way to each row, as arrays.
+ * The SEARCH and CYCLE clauses of a recursive query, which add array columns with the path to each
+ * row.
  *
  * <pre>
  * SEARCH DEPTH FIRST BY a SET o     o is ARRAY[a], then o || a

@@ -3,7 +3,7 @@ package io.phenixdb.parser.grammar;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 import org.apache.calcite.sql.validate.SqlDelegatingConformance;
 
-/** What the parser allows beyond the standard. */
+/** The non-standard syntax that the parser accepts. */
 public final class PhenixConformance extends SqlDelegatingConformance {
 
   /** The only instance needed. */

@@ -1,6 +1,6 @@
 package io.phenixdb.parser.statement;
 
-/** What SHOW can list. */
+/** The kinds of objects that SHOW lists. */
 public enum Listing {
   /** Every parameter of the session. */
   ALL,

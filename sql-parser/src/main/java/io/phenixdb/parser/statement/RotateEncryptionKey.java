@@ -4,7 +4,7 @@ import io.phenixdb.parser.tree.Statement;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** {@code ALTER DATABASE ROTATE ENCRYPTION KEY}: has the newest master key take over. */
+/** {@code ALTER DATABASE ROTATE ENCRYPTION KEY}: switches to the newest master key. */
 public final class RotateEncryptionKey extends Statement {
 
   /** Creates the node. */

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>In a statement about a user, a role or a foreign server, every string is a secret, and so
- *       is everything behind PASSWORD but the names of options.
- *   <li>In SET, everything behind a name such as {@code app.api_key} is a secret.
- *   <li>Elsewhere, the strings directly behind such a name are.
+ *       is everything after PASSWORD except option names.
+ *   <li>In SET, everything after a name such as {@code app.api_key} is a secret.
+ *   <li>Elsewhere, the strings directly after such a name are secrets.
  *   <li>A string or comment that holds such a name with a value is one as a whole.
  *   <li>So are the password in a URL and a JSON Web Token.
  * </ul>

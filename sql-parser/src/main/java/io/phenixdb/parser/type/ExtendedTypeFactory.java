@@ -3,8 +3,8 @@ package io.phenixdb.parser.type;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**
- * What a validator's type factory must also implement so that our type names can be resolved.
- * {@link VectorTypeNameSpec} and {@link JsonTypeNameSpec} call it from {@code deriveType}.
+ * The additional methods that a type factory needs to resolve our type names. {@link
+ * VectorTypeNameSpec} and {@link JsonTypeNameSpec} call it from {@code deriveType}.
  */
 public interface ExtendedTypeFactory {
 

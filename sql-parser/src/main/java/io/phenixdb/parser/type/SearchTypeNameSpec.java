@@ -6,8 +6,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * The type name {@code TSVECTOR} or {@code TSQUERY}: a text, of which a cast says that it holds the
- * words of a text or a query for them.
+ * The type name {@code TSVECTOR} or {@code TSQUERY}: text that a cast marks as a list of lexemes or
+ * as a search query.
  */
 public final class SearchTypeNameSpec extends SqlBasicTypeNameSpec {
   private final boolean query;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database said to a query.
+ * A database's result for a query.
  *
  * @param rows the rows as texts, sorted; at most {@link #ROWS_LIMIT} and one more
  * @param error SQLSTATE and message, when there was no result

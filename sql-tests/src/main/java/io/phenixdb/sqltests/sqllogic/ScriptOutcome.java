@@ -3,7 +3,7 @@ package io.phenixdb.sqltests.sqllogic;
 import java.util.List;
 
 /**
- * What running a file gave.
+ * The result of running a script file.
  *
  * @param passed records that did what the file says
  * @param otherSystems records meant for other systems, not run

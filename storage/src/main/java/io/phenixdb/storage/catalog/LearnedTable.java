@@ -9,8 +9,8 @@ import java.util.List;
  * follows from the graph's definition: it comes and goes with it, is found by its id alone, and
  * never listed. Stateless.
  *
- * <p>Vertices are known by their keys, encoded as bytes, so that a row outlives the versions of the
- * edges that it tells of.
+ * <p>Vertices are identified by their encoded keys, so that a row outlives the versions of its
+ * edges.
  */
 public final class LearnedTable {
   /** Ordinal of the encoded key of the vertex that the edge leaves. */

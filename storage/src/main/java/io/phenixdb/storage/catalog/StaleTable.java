@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table that says where a {@link ContinuousAggregate} is behind its sources. Like a {@link
+ * The table that records the stale ranges of a {@link ContinuousAggregate}. Like a {@link
  * HistoryTable} it follows from the definition of the view, is found by its id alone, and never
  * listed. Stateless.
  *

@@ -30,7 +30,8 @@ import java.util.function.LongSupplier;
 /**
  * Backs up all shards of a cluster as of one moment, in the layout of a {@link ShardedBackup}. As
  * there, each shard's backup runs within that of the shard before it, so all checkpoints precede
- * the moment. Writers never stop: the logs may go on beyond the moment, and a restore cuts them.
+ * the moment. Writers are never stopped: the logs may extend beyond that timestamp, and a restore
+ * truncates them.
  *
  * <p>A shard without a replica on this node is backed up by its leader, which sends the files that
  * the folder lacks.

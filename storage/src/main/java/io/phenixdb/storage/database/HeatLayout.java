@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /**
  * Puts rows of like heat into the same segments, where {@link LayoutPlanner} finds that this pays.
  * A replacement holds a few full segments at most; what it has read, written and computed decides
- * when the next may begin. Whoever calls holds no lock.
+ * when the next may begin. The caller must hold no lock.
  */
 final class HeatLayout {
   /** Rows of one replacement, in full segments. */

@@ -47,8 +47,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the journal from the commit log, behind the commits and off their path: a commit costs
- * nothing more. Thread-safe.
+ * Feeds the journal from the commit log asynchronously, so that it adds no latency to commits.
+ * Thread-safe.
  *
  * <ol>
  *   <li>It follows the log up to what is durable, so that nothing gets into the journal that a

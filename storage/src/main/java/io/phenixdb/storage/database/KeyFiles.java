@@ -32,10 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the sorted keys of large tables for the next opening: docs/formats/keys.md. What belongs to
- * a row id never changes, so keys are good for every later state of the same database, which adds
- * the rows that came since. What is missing, damaged or of another release costs the time to sort
- * the keys again, nothing else. Thread-safe.
+ * Keeps the sorted keys of large tables for the next opening: docs/formats/keys.md. The values of a
+ * row id never change, so saved keys are valid in every later state of the database, which only
+ * adds newer rows. If a file is missing, damaged or from another release, its keys are sorted
+ * again. Thread-safe.
  */
 final class KeyFiles implements SavedKeys {
   private static final Logger LOGGER = LoggerFactory.getLogger(KeyFiles.class);

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies an encrypted database by those who must not read it: every file and every record of the
- * log by its checksum. What only the key shows stays unseen: rows against indexes, and whether a
- * file is missing. Changes nothing. Confined to one thread.
+ * log by its checksum. Without the key, it cannot compare rows with indexes or detect a missing
+ * file. Changes nothing. Confined to one thread.
  */
 public final class KeylessCheck {
   private static final Set<SqlState> NO_KEY =

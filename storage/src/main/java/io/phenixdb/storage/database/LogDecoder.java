@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes commits of log records: parts are gathered until their COMMIT follows; parts without one
- * are what a crash cut off, and count for nothing. It follows the catalog by itself, so that
- * decoding may run ahead of applying. Confined to one thread.
+ * are what a crash cut off, and count for nothing. It tracks its own copy of the catalog, so that
+ * decoding can run ahead of applying. Confined to one thread.
  */
 final class LogDecoder implements CommitLog.LogConsumer {
   private final Target target;

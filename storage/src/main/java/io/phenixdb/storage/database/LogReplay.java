@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the log to a state: one thread reads, verifies and decodes records, the caller's applies
- * them, in the order of the log. What is applied does not depend on how the two keep pace.
+ * them, in the order of the log. The result does not depend on their relative speed.
  */
 final class LogReplay {
   /** Commits and sequences that are handed over together. */

@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>The node leaves the Raft group, so it cannot lead or vote. Queries continue.
- *   <li>{@link NodeRecovery#renew} waits for room, and copies the database if need be.
+ *   <li>{@link NodeRecovery#renew} waits for disk space, and copies the database if necessary.
  *   <li>The database is closed and opened again, under its sessions: {@link ReopenableEngine}.
  * </ol>
  *
- * <p>What needs a newer release (0A000) ends with the first step. Thread-safe.
+ * <p>A failure that needs a newer release (0A000) stops after the first step. Thread-safe.
  */
 final class Renewal {
   private static final Logger LOGGER = LoggerFactory.getLogger(Renewal.class);

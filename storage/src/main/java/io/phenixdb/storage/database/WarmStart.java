@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the blocks back into memory that were there when the database was closed, a few at a time,
- * until the cache is full or others need the room. Confined to one thread.
+ * Gradually reloads the blocks that were cached when the database was closed, until the cache is
+ * full or the memory is needed elsewhere. Confined to one thread.
  */
 final class WarmStart {
   private static final Logger LOGGER = LoggerFactory.getLogger(WarmStart.class);

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * reader may rely on ends that were published before it learnt its snapshot.
  *
  * <p>Rows that ended together cost a bit each: a block keeps the end that most of them share and a
- * list of the others; an array of all comes only where very many differ. Whenever the list is full,
- * rows that have ended for every snapshot leave it: their ends need not be told apart any more.
+ * list of the others; an array of all comes only where very many differ. When the list is full,
+ * rows that no snapshot can see are removed from it, because their timestamps no longer matter.
  */
 public final class BlockTombstones {
   /** The end of a row that nobody has ended. */

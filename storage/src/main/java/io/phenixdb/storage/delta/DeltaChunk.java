@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * is visible: {@code begin <= snapshot < end}. One writer appends and ends rows, others read
  * without locks; timestamps never fall from one position to the next.
  *
- * <p>A reader may look at rows whose commit was published before the reader learnt its snapshot.
- * Positions that no commit has filled (its write failed) are absent: they end when they begin.
+ * <p>A reader may read the rows whose commit was published before it took its snapshot. Positions
+ * that no commit has filled (its write failed) are absent: they end when they begin.
  */
 public final class DeltaChunk {
   /** Rows of a full chunk; a power of two, and the rows of a segment's block. */

@@ -5,8 +5,8 @@ import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 
 /**
- * The options for accessing object stores. Credentials are none of it: they come from the
- * environment of the process.
+ * The options for accessing object stores. Credentials are not included; they come from the
+ * environment.
  *
  * @param endpoint address of a service that speaks S3's protocol, or empty for what the environment
  *     says, else AWS

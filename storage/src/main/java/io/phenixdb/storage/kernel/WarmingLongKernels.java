@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plain loops at first, the Vector API once it is compiled. Until the optimizing compiler has seen
  * it, code over that API is a hundred times slower than a plain loop, which would cost the first
- * queries of a process seconds. So when enough rows have passed to make it worth it, another thread
- * runs it on made-up rows, and it takes over after that. Both give the same results. Thread-safe.
+ * queries of a process seconds. After enough rows, another thread therefore warms it up on
+ * synthetic rows, and it is used from then on. Both give the same results. Thread-safe.
  */
 final class WarmingLongKernels implements LongKernels {
   /** The one of this process: what is compiled is so for all its databases. */

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * An ordered, durable sequence of records. Thread-safe.
  *
  * <p>Batches are written in the order of the calls of {@link #append} and become durable in that
- * order. Their futures complete soon after, in that order for those that share a sync; whoever
- * needs the order of all looks at the oldest one first. What depends on a future runs on the thread
- * that has written the log and should be brief. Roles and epochs are here for logs that several
- * machines share: a local log is always the leader.
+ * order. Their futures complete soon after, in that order if they share a sync. A caller that needs
+ * a total order checks the oldest first. Callbacks of a future run on the thread that wrote the
+ * log, and should be brief. Roles and epochs are here for logs that several machines share: a local
+ * log is always the leader.
  */
 public interface CommitLog extends AutoCloseable {
 

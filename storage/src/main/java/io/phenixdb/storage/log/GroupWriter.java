@@ -23,11 +23,10 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>{@link #enqueue} puts a batch into the queue; that fixes its place in the log.
- *   <li>{@link #await}: a thread that finds nobody writing takes the queue and writes and syncs it
- *       itself, so that a lone committer waits for the disk alone. Other threads wait for their
- *       futures.
- *   <li>Batches that came meanwhile are the next group. The writer wakes this class's own thread
- *       for them, which goes on as long as there are any.
+ *   <li>{@link #await}: if no thread is writing, the caller writes and syncs the queue itself, so a
+ *       single committer waits only for the disk. Other threads wait for their futures.
+ *   <li>Batches that came meanwhile are the next group. The writer hands them to a background
+ *       thread, which runs until the queue is empty.
  * </ol>
  *
  * <p>A group is synced when one of its batches asks for {@link Durability#ON}; otherwise the thread

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a log record by record while it is being written. Confined to one thread at a time.
  *
- * <p>Files are kept mapped: room ahead of the tail is part of them, so that new records show
- * without opening the file again.
+ * <p>Files stay mapped, including their preallocated space, so new records are visible without
+ * reopening.
  */
 public final class LogCursor {
   private final Disk disk;

@@ -9,15 +9,14 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads log files record by record and decides what a record that does not fit is.
+ * Reads log files record by record and classifies an invalid record.
  *
  * <ol>
  *   <li>In any file but the last: damage, XX001 (a file is synced before the next one is created).
  *   <li>In the last one, when a later record proves by its synced index that the bad one had been
  *       durable: damage, XX001.
- *   <li>In the last one, when the file ends within the room that records were written into: it has
- *       been cut off, XX001.
- *   <li>Otherwise the torn tail of writes that nobody was told of: the log ends before it.
+ *   <li>In the last one, if the file ends within its preallocated space: it was truncated, XX001.
+ *   <li>Otherwise it is a torn tail of unacknowledged writes, and the log ends before it.
  * </ol>
  */
 final class LogTail {

@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writing end of a file log: numbers records, frames them, keeps zeroed room ahead of the tail
- * and begins new files. One thread at a time; its counters may be read by any.
+ * Writes a file log: numbers and frames records, preallocates zeroed space and rolls over to new
+ * files. One thread at a time; its counters may be read by any.
  *
- * <p>Room is made before anything of a batch is written. What goes wrong by then - a full disk, no
- * more files to be had - refuses the batch with a {@link DatabaseException} and harms nothing: the
- * next one tries again. An {@link IOException} is a failed sync, or a failed write of records:
- * after it nobody knows what the file holds.
+ * <p>Room is made before anything of a batch is written. A failure up to that point, such as a full
+ * disk or too many open files, refuses the batch with a {@link DatabaseException}, and the next
+ * batch tries again. An {@link IOException} is a failed sync or record write, after which the
+ * file's content is unknown.
  */
 final class LogWriter {
   /** Room is made for so many batches of the size of the one that needs it. */

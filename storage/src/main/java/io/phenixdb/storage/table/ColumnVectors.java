@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the vectors of a column where the table has them: in the delta store, in patches or in
- * segments. A row is located anew for each read, so checkpoints, compaction and tier moves need not
- * be announced. Thread-safe; a snapshot must be pinned during a read, unless it is part of applying
+ * segments. Each read locates its row again, so checkpoints, compaction and tier moves need no
+ * notification. Thread-safe; a snapshot must be pinned during a read, unless it is part of applying
  * a commit.
  */
 public final class ColumnVectors implements TableVectors {

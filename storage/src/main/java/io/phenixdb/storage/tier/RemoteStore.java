@@ -6,10 +6,9 @@ import java.util.Map;
 /**
  * An object store in the network. Thread-safe; the caller closes it.
  *
- * <p>Each call ends within the time limit that the store was opened with, repeated requests
- * included, with what was asked for or with an error: 58030 while the store is away, refuses the
- * credentials or does not know the bucket. An object that could not be stored may be there all the
- * same, when only the answer was lost; storing it again is no error.
+ * <p>Each call, including its retries, ends within the store's timeout. It raises 58030 if the
+ * store is unreachable, refuses the credentials or lacks the bucket. An object that could not be
+ * stored may be there all the same, when only the answer was lost; storing it again is no error.
  */
 public interface RemoteStore extends ObjectStore, AutoCloseable {
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates the unique keys of a large commit before it enters the sequencer. There, only the rows
- * that others have committed since are looked at. Confined to the commit.
+ * that others have committed since are checked. Confined to the commit.
  *
  * @param below no row with a smaller id has one of the keys
  */

@@ -16,10 +16,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks before a commit is logged that the heap has room to apply it, because a logged commit
- * cannot be refused. If memory is short, the room is reserved until then. Another thread may take
- * it when it is released, so a failure to apply is rare but possible. Used under the sequencer's
- * lock.
+ * Checks before a commit is logged that there is enough heap to apply it, because a logged commit
+ * cannot be refused. If memory is short, it is reserved until then. Another thread may take it when
+ * it is released, so a failure to apply is rare but possible. Used under the sequencer's lock.
  */
 final class HeapRoom {
   /** Beside the rows themselves: arrays that grow, an index that splits. */

@@ -27,9 +27,9 @@ import java.util.stream.IntStream;
  *   <li>{@link CommitTimes} puts the time of the commit in the place of both.
  * </ol>
  *
- * <p>So a transaction that looks at the past finds it as it was committed. An update that changes
- * no value, as row locks and checks of new constraints are, begins no version. Confined to the
- * transaction's thread.
+ * <p>A transaction that queries the past therefore sees only committed versions. An update that
+ * changes no value, as row locks and checks of new constraints are, begins no version. Confined to
+ * the transaction's thread.
  */
 final class RowVersions {
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The locks of one transaction, kept until it ends. Confined to the transaction's thread.
  *
  * <p>Every writer locks the rows that it replaces or deletes, so that others wait instead of losing
- * against it. What is locked without being written is noted besides, for the commit to check.
+ * against it. Rows that are locked but not written are also recorded, for validation at commit.
  */
 final class TransactionLocks {
 

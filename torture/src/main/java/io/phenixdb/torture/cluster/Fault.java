@@ -2,7 +2,7 @@ package io.phenixdb.torture.cluster;
 
 import java.util.Locale;
 
-/** What befalls a node of a cluster, or several. */
+/** A fault that is injected into one or more nodes of a cluster. */
 enum Fault {
   KILLED,
   STOPPED,

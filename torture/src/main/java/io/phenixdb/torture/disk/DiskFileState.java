@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A file as processes see it, as it is on the platter, and the writes in between. Confined to one
- * thread at a time.
+ * A file's cached content, its durable content and its unsynced writes. Confined to one thread at a
+ * time.
  */
 final class DiskFileState {
   private final FileContent current;

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Names and files of a simulated disk: now, and as far as they are durable. Confined to one thread
- * at a time.
+ * The current and the durable names and files of a simulated disk. Confined to one thread at a
+ * time.
  */
 final class DiskState {
   private final TreeSet<Path> folders = new TreeSet<>();

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * What is in a file: its pages by number, those of zeros left out. Immutable. Files that are mapped
- * are long and mostly empty.
+ * The content of a file as sparse pages. Immutable. Files that are mapped are long and mostly
+ * empty.
  */
 record FilePages(long sizeBytes, Map<Long, byte[]> pages) {
   static final FilePages EMPTY = new FilePages(0, Map.of());

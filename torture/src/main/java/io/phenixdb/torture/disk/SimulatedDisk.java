@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory: it knows what was synced, remembers its history, fails as a {@link FaultPlan}
- * wants and is full at a given size. Thread-safe.
+ * An in-memory disk with a capacity. It tracks syncs, records its history and injects the faults of
+ * a {@link FaultPlan}. Thread-safe.
  */
 public final class SimulatedDisk implements Disk {
   /** What each file takes besides its bytes. */

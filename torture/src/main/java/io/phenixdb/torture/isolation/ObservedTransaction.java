@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What a transaction did and saw.
+ * The reads and writes of a transaction.
  *
  * @param id unique in its history
  * @param operations in their order

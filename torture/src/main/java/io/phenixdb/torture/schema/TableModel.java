@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the campaign's table and the objects over it must hold. Confined to one thread. */
+/**
+ * The expected content of the campaign's table and its dependent objects. Confined to one thread.
+ */
 final class TableModel {
   /**
    * A column beside {@code id} and {@code edits}; its values are those of its {@link ColumnType}.

@@ -1,7 +1,7 @@
 package io.phenixdb.torture.shard;
 
 /**
- * What the steps of a transaction cost, as {@link Calibration} measures it.
+ * The costs of a transaction's steps, as measured by {@link Calibration}.
  *
  * @param clientMicros CPU time of one request in the client
  * @param statementMicros CPU time of one request in the server

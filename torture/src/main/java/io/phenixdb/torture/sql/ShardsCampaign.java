@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Concurrent sessions run a {@link Bank} while shards are added and split, and tables are
- * distributed anew. Then the power fails, or the disk of one shard fails before that.
+ * redistributed. Then the power fails, or the disk of one shard fails before that.
  *
  * <p>Required: every snapshot is consistent, before and after recovery; no acknowledged transfer is
  * lost; and no value of a sequence is handed out twice.

@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.util.Random;
 
 /**
- * The disk is full at a random moment, and gets room again later.
+ * Fills the disk at a random moment, and frees space later.
  *
- * <p>Required: what needs room fails with 53100, everything acknowledged can be read meanwhile, and
- * once there is room the same open database goes on.
+ * <p>Required: writes that need space fail with 53100, all acknowledged data stays readable, and
+ * writes resume without a restart.
  */
 public final class DiskFullCampaign implements Campaign {
   @Override

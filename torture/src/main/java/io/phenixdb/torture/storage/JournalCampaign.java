@@ -34,8 +34,8 @@ import java.util.TreeSet;
  * fails, and whose process is killed: what that leaves of its directory is opened again in this
  * process, so that each process has the id of the one before, as in a container.
  *
- * <p>Required: the feed tells every change once, in the order of the commits, the audit trail every
- * definition, {@code CHECK DATABASE} finds nothing, and a full disk is 53100 until there is room.
+ * <p>Required: the feed has every change once in commit order, the audit trail has all DDL, {@code
+ * CHECK DATABASE} finds nothing, and a full disk raises 53100 until space is freed.
  */
 public final class JournalCampaign implements Campaign {
   private static final int STEPS = 60;

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a database holds: tables with their rows by key, and their indexes. Confined to one thread.
+ * The expected content of a database: tables with their rows by key, and their indexes. Confined to
+ * one thread.
  */
 final class Model {
   private final TreeMap<Long, ModelTable> tables = new TreeMap<>();

@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The row of the view's state is locked: refreshes of one view take turns.
- *   <li>The rows of the stale buckets are written anew.
- *   <li>The spans that the snapshot has are deleted, and the state is replaced. What others commit
- *       meanwhile comes with spans of its own.
+ *   <li>The rows of the stale buckets are rewritten.
+ *   <li>The spans that the snapshot has are deleted, and the state is replaced. Concurrent commits
+ *       record their own stale spans.
  * </ol>
  */
 public final class AggregateRefresh {

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * statements run one at a time.
  *
  * <p>The inherited part answers stock Avatica clients; {@link DatabaseMeta}'s methods serve the
- * driver in this process, and {@link FrameService} the driver elsewhere. What is open is bounded by
- * the clients: the server expires connections that it does not hear of ({@link #expireIdle}).
+ * driver in this process, and {@link FrameService} the driver elsewhere. Connections of inactive
+ * clients expire ({@link #expireIdle}), which bounds the open resources.
  */
 public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   private final Database database;

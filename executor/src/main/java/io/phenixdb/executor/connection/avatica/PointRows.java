@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lookup by key for the embedded driver: its one cursor is set on each row in turn. Confined to
- * the connection's thread.
+ * A lookup by key for the embedded driver, which reuses one cursor for all results. Confined to the
+ * connection's thread.
  */
 final class PointRows implements SingleRowQuery {
   private final PointQuery query;

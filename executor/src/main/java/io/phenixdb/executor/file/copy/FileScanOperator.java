@@ -8,7 +8,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file as it comes; nothing but the batch at hand is kept. */
+/** Streams a file, keeping only the current batch in memory. */
 public record FileScanOperator(PhysicalPlan.FileScan plan) implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {

@@ -18,8 +18,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 
 /**
- * The files of the machine on which the database runs. Thread-safe. What was found out about files
- * is kept while they stay as they are: planning asks several times for one statement.
+ * The files of the machine on which the database runs. Thread-safe. Metadata is cached until a file
+ * changes, because the planner asks for it several times in one statement.
  */
 public final class LocalFiles implements FileTables {
   private static final int KEPT = 50;

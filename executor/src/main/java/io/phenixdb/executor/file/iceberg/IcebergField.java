@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column as Iceberg knows it. Every column may hold NULL.
+ * A column of an Iceberg schema. Every column may hold NULL.
  *
  * @param id stays with the column when it is renamed; the elements of a list have the next one
  * @param type one that a Parquet file can have

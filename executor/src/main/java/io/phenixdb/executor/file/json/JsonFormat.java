@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON: an array of objects, or objects one behind the other (JSON Lines). A member is a column; a
- * value that is no object is the only column of its row, {@code json}.
+ * JSON: an array of objects, or a sequence of objects (JSON Lines). A member is a column; a value
+ * that is no object is the only column of its row, {@code json}.
  */
 public final class JsonFormat implements FileFormat {
   /** The column of values that are no objects. */

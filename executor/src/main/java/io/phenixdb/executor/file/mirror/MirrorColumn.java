@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A column as a mirror has it. What others have no type for is text, as CAST to VARCHAR gives it:
- * intervals, enumerations, arrays of arrays; also UUID and TIME, for Spark reads no file with them.
+ * A column as a mirror has it. Types that other systems lack are cast to VARCHAR: intervals,
+ * enumerations and nested arrays. So are UUID and TIME, because Spark cannot read them.
  *
  * @param ordinal in the table
  * @param type in the table

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * the new version complete, and repeating the call resumes from there:
  *
  * <ol>
- *   <li>The first metadata, {@code v1.metadata.json}, are made on the condition that there are
- *       none. They stay: who finds another UUID in them has no business there.
+ *   <li>The first metadata file, {@code v1.metadata.json}, with a conditional put. It is never
+ *       deleted, and its UUID identifies the owner of the location.
  *   <li>The data files, each read back and compared, then manifest and list. Their names are new,
- *       so that nobody looks at them yet.
+ *       so no reader uses them yet.
  *   <li>The metadata with the next number, on the same condition. From here on readers of the table
  *       see the version.
- *   <li>{@code version-hint.text}, which tells the number, then STATE.json. A number that is larger
- *       than what this database has planned was written by another copy of it.
- *   <li>What no version needs any more is deleted, except for its metadata.
+ *   <li>{@code version-hint.text} with that number, then STATE.json. A number that is larger than
+ *       what this database has planned was written by another copy of it.
+ *   <li>Files that no version needs are deleted, except for metadata.
  * </ol>
  *
  * <p>Confined to one thread.

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Apache Parquet: files that tell their columns and types. */
+/** Apache Parquet, whose files contain their schema. */
 public final class ParquetFormat implements FileFormat {
 
   @Override

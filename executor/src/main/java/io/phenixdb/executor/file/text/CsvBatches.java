@@ -17,11 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The records of a CSV text as batches of values, made by several threads. Confined to one thread;
  * the others work only while {@link #next} does.
  *
- * <p>Steps: (1) read some pieces' worth of characters ahead and cut them at line ends that seem to
- * lie outside of quotes; (2) read each piece by itself; (3) take the pieces in order up to the
- * first that failed. A piece that begins at a record and is read without an error ends at one, so a
- * wrong cut shows as an error. (4) What failed is read again by the one reader of the whole text,
- * which alone words errors and skips records.
+ * <p>It reads ahead, splits the text at line ends that appear to be outside quotes, and parses the
+ * pieces in parallel. A wrong split shows as a parse error, so the pieces before the first error
+ * are valid. The sequential reader parses the failed piece again, and only it reports errors and
+ * skips records.
  */
 public final class CsvBatches implements RecordBatchSource {
   static final int PIECE_CHARACTERS = 1 << 18;

@@ -3,8 +3,8 @@ package io.phenixdb.executor.file.text;
 import java.text.Normalizer;
 
 /**
- * The notation of a number, inferred from its text. Points and commas may part thousands or begin
- * the fraction; other columns of the file may tell which.
+ * The notation of a number, inferred from its text. A point or comma can be a thousands separator
+ * or a decimal separator; other columns of the file may decide which.
  */
 enum NumberShape {
   /** No number, or one with a zero before it, which is a code. */

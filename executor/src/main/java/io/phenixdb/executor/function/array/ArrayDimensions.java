@@ -15,7 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** The dimensions of arrays; an empty array has none. The first element tells those within. */
+/**
+ * The dimensions of arrays; an empty array has none. The inner dimensions are those of the first
+ * element.
+ */
 final class ArrayDimensions {
   private ArrayDimensions() {}
 

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * TIME_BUCKET(width, moment [, zone] [, origin] [, offset]): the start of the bucket. Buckets are
  * counted from the origin; without one those of microseconds from Monday 2000-01-03, so that weeks
- * start on Mondays, and those of months from 2000-01-01. With a zone they begin when its clocks say
- * so. An offset moves all of them. Buckets of integers are counted from 0. An infinite moment is a
- * bucket of its own.
+ * start on Mondays, and those of months from 2000-01-01. With a time zone, their boundaries follow
+ * local time. An offset moves all of them. Buckets of integers are counted from 0. An infinite
+ * moment is a bucket of its own.
  */
 final class TimeBuckets {
   private static final long MONDAY =

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Functions that make JSON of values: numbers and truth values as they are, arrays as arrays,
- * timestamps in the form of ISO 8601, everything else as strings.
+ * Functions that build JSON. Numbers, booleans and arrays keep their kind, timestamps use ISO 8601,
+ * and other values become strings.
  */
 final class JsonBuilding {
   private static final Pattern BLANK = Pattern.compile(" ");

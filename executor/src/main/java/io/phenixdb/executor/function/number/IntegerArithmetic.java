@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Arithmetic on longs: integers, and intervals. 22003 when the result leaves the type's range,
  * 22012 for a zero divisor. Division truncates; the sign of MODULO is the dividend's.
  *
- * <p>The loops compute whatever lies in NULL rows as well and gather one overflow mark; only when
- * it is set does a second loop look for a row that is not NULL.
+ * <p>The loops also compute NULL rows, and accumulate one overflow flag. Only if it is set does a
+ * second loop check whether a non-NULL row overflowed.
  */
 public record IntegerArithmetic(
     ArithmeticOperation operation, Evaluator left, Evaluator right, DataType type)

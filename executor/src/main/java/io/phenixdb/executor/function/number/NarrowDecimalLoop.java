@@ -9,9 +9,9 @@ import io.phenixdb.storage.column.type.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addition, subtraction and multiplication of a batch of decimals whose values are far from the
- * limits of a long and of their type: the largest operands tell that every result fits, so the
- * loops need no checks and the compiler takes many rows at once. Immutable.
+ * Adds, subtracts and multiplies batches of small decimals. The largest operands prove that no
+ * result overflows a long or its type, so the loops need no checks and can be vectorized.
+ * Immutable.
  */
 final class NarrowDecimalLoop {
   private final ArithmeticOperation operation;

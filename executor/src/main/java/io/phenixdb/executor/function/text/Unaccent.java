@@ -4,7 +4,7 @@ import java.text.Normalizer;
 
 /**
  * Removes diacritical marks from Latin and Greek letters, and spells out ligatures and typographic
- * punctuation in ASCII. Other scripts stay as they are, since their marks make other letters.
+ * punctuation in ASCII. Other scripts are unchanged, since their diacritics distinguish letters.
  */
 final class Unaccent {
   private Unaccent() {}

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
  * Thread-safe; a record takes a few nanoseconds and no lock.
  *
  * <p>Times fall into eight buckets an octave. Threads count in one of several arrays, so that they
- * seldom meet. Percentiles are those of the last one to two minutes, if somebody asks for them at
- * least once a minute; otherwise of the time since they were asked for.
+ * seldom meet. Percentiles cover the last one to two minutes if they are read at least once a
+ * minute, and otherwise the time since the last read.
  */
 final class LatencyHistogram {
   private static final int SUB_BITS = 3;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What an index has changed in a period, compared with the same calls before it existed.
+ * The effect of an index during a period, compared with the same calls before it existed.
  *
  * @param calls of the statements that use it, or that it was built for
  * @param readersWithoutNanos what those calls would have taken without it

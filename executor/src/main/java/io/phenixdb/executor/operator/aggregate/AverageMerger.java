@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 
-/** MERGE_AVG: the average of values of which each row has the sum and the number. */
+/** MERGE_AVG: combines partial sums and counts into an average. */
 final class AverageMerger implements DecomposableAccumulator {
   private final Averaging average;
   private final int countColumn;

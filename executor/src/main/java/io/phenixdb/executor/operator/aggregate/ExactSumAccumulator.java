@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
  * SUM and AVG of exact numbers and intervals, in 128-bit sums; NULL for a group without a value.
  * 22003 when the result does not fit its type, or a sum 128 bits.
  *
- * <p>Most sums never need so much. Values of few bits go into a small sum of 64 bits, which is
+ * <p>Most sums need less precision. Values of few bits go into a small sum of 64 bits, which is
  * taken over into the large one before it could overflow; large sums exist only once one is needed.
  */
 final class ExactSumAccumulator implements AverageMerger.Averaging {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * WITH RECURSIVE by semi-naive evaluation: each turn runs the step over the rows that the turn
  * before has added, and the query ends with a turn that adds none.
  *
- * <p>Rows stream out as they are found; kept are those of two turns, in temporary files when the
- * work memory does not take them, and, for UNION, all distinct rows so far in memory. A UNION ALL
- * whose step never runs dry goes on until it is cancelled, limited, or out of disk.
+ * <p>Rows are streamed as they are found. The rows of two iterations are kept, and spill if they
+ * exceed the work memory. UNION also keeps all distinct rows in memory. A UNION ALL that never
+ * reaches a fixed point runs until it is cancelled, reaches a LIMIT or fills the disk.
  *
  * @param name of the working table that the step reads
  * @param distinct whether rows that were there before are dropped

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The aggregates that keep a {@link Summary} a group, and give its bytes or an estimate from it.
- * Rows with a NULL argument do not count. What is no value, such as a size or a method, is taken
- * from a group's first row.
+ * Rows with a NULL argument do not count. Options such as a size or a method are taken from a
+ * group's first row.
  */
 final class SummaryAccumulator implements Accumulator {
   private final AggregateCall call;

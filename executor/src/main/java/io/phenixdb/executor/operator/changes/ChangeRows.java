@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 
 /**
  * Gathers changes as rows. A row removed and one added by the same commit with the same primary key
- * are an update; without a primary key they are a delete and an insert. Columns that the table has
- * no longer are left out, those that it had not yet are NULL. Confined to one thread.
+ * are an update; without a primary key they are a delete and an insert. Dropped columns are left
+ * out, and columns that were added later are NULL. Confined to one thread.
  */
 final class ChangeRows {
 

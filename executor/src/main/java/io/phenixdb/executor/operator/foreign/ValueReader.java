@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one column of a remote result as a local type. Values travel as the source's texts, which
- * no time zone or calendar of a driver changes. What a cast would round or cut off is an error.
+ * no time zone or calendar of a driver changes. A value that a cast would round or truncate is an
+ * error.
  */
 final class ValueReader {
   private static final DatetimeInput UTC = DatetimeInput.in(ZoneOffset.UTC);

@@ -6,7 +6,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The results of an algorithm behind the keys of their vertices, made batch by batch. */
+/** Produces batches of vertex keys followed by an algorithm's results. */
 final class AlgorithmRows implements BatchCursor {
   private final VertexRows keys;
   private final int[] vertices;

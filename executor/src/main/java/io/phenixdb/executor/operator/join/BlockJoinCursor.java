@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A join whose right side does not fit the memory and cannot be dealt: the left side is put into a
  * temporary file and read once for each block of right rows that fits.
  *
- * <p>What depends on the right rows alone (pairs, right rows without a partner) is right block by
- * block. What depends on all of them for a left row is marked row by row and comes out in a last
- * pass over the left side.
+ * <p>Matches and unmatched right rows are produced block by block. Results that depend on all right
+ * rows are tracked with a flag for each left row, and produced in a final pass over the left side.
  */
 final class BlockJoinCursor implements BatchCursor {
   private final HashJoinOperator join;

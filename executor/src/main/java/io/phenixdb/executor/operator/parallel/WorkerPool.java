@@ -12,8 +12,8 @@ import java.util.function.IntConsumer;
  * Threads that help statements with parts of their work: a work-stealing pool whose threads start
  * when they are needed and end when they are idle. Thread-safe.
  *
- * <p>Whoever has work takes part in it: a busy or closed pool makes statements slower, it never
- * makes them wait for each other.
+ * <p>The calling thread takes part in its work, so a busy or closed pool slows statements down but
+ * never blocks them.
  */
 public final class WorkerPool implements AutoCloseable {
   private final ForkJoinPool pool;

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * GENERATE_SERIES and UNNEST: for each input row the rows of the function, produced as they are
- * asked for. Output: input columns, the function's columns, and the ordinality when wanted.
+ * GENERATE_SERIES and UNNEST: lazily produces the function's rows for each input row. Output: input
+ * columns, the function's columns, and the ordinality when wanted.
  */
 public final class TableFunctionOperator implements Operator {
   private final Operator input;

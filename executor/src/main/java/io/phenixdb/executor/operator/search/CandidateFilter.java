@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * tiers. Confined to one run.
  *
  * <p>The rows that pass are known from an earlier search, or found by a key or an index where they
- * are few, or by a scan. What a scan finds is remembered for the next search.
+ * are few, or by a scan. The result of a scan is cached for the next search.
  */
 public final class CandidateFilter {
   /** Share of the rows up to which an index finds them faster than a scan. */

@@ -5,8 +5,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Tries methods on the past of a series: each forecasts from several origins, knowing only what lay
- * before (evaluation on a rolling origin). Immutable.
+ * Evaluates forecasting methods on a rolling origin: each forecasts from several points of a
+ * series, using only earlier values. Immutable.
  */
 final class Backtest {
   private static final int MAX_ORIGINS = 48;

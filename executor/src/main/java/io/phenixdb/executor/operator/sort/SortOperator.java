@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stable sort; with a limit it keeps little more than the rows wanted. What does not fit the work
- * memory goes to temporary files.
+ * A stable sort. With a limit, it keeps little more than that many rows. Rows that exceed the work
+ * memory spill to temporary files.
  */
 public final class SortOperator implements Operator {
   private static final long TOP_ROWS_LIMIT = 1 << 20;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main database of a process and the others that lie in its directory. Each has an engine of
+ * The main database of a process and the other databases in its directory. Each has an engine of
  * its own; they share the memory for statements and for new rows. One CREATE DATABASE or DROP
  * DATABASE runs at a time. Thread-safe.
  */

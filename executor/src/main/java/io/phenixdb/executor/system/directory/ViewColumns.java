@@ -6,7 +6,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 
-/** Finds out what columns a view has: only the planner knows. Thread-safe. */
+/** Derives the columns of a view by planning it. Thread-safe. */
 @FunctionalInterface
 public interface ViewColumns {
 

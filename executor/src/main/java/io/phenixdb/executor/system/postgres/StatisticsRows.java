@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Rows of PostgreSQL's cumulative statistics views. What is not counted is NULL. */
+/** Rows of PostgreSQL's cumulative statistics views. Statistics that are not collected are NULL. */
 record StatisticsRows(
     StorageEngine engine,
     SessionRegistry sessions,

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index, also one behind a key. Immutable.
+ * An index, including one that backs a key constraint. Immutable.
  *
  * @param oid of its relation
  * @param keys what it is over; hidden columns stand for expressions

@@ -4,7 +4,7 @@ import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Values of any layout as bytes, each behind a tag for its layout. The format is stored. */
+/** Encodes values as bytes, each prefixed with a tag for its layout. The format is stored. */
 final class PackedValues {
   private static final int NULL = 0;
   private static final int LONG = 1;

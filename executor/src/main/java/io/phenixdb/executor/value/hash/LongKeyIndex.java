@@ -7,9 +7,9 @@ import io.phenixdb.storage.column.batch.LongColumn;
 /**
  * An index of single keys that fit a long: LONG values, or the bits of DOUBLE values.
  *
- * <p>While the keys lie close together, as numbered ones do, the slot of a key is its distance from
- * an origin: one access, no hash and no comparison. A key outside the slots has them laid out anew,
- * with room to grow, or as a hash table; that looks at the range again whenever it is full.
+ * <p>While the keys are dense, as serial ones are, a key's slot is its offset from a base. A lookup
+ * then needs no hash and no comparison. A key outside the range rebuilds the index with a larger
+ * range or as a hash table. A hash table checks the density again whenever it is full.
  */
 final class LongKeyIndex extends KeyIndex {
   /** Keys lie close together with up to so many places each, and {@link #FREE_PLACES} more. */

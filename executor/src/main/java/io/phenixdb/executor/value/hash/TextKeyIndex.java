@@ -8,9 +8,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * An index of single byte strings, read where they lie. A string of up to {@value #SHORT} bytes is
- * one long, length included, and is compared as such; longer ones have their hash in its place and
- * are compared byte by byte.
+ * An index of single byte strings, which are read in place. A string of up to {@value #SHORT} bytes
+ * is one long, length included, and is compared as such; longer ones have their hash in its place
+ * and are compared byte by byte.
  */
 final class TextKeyIndex extends KeyIndex {
   private static final VarHandle LONGS =

@@ -20,8 +20,9 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a migration remembers, in a schema of the target. It commits together with the rows that it
- * describes, so a migration can be killed at any moment. It contains no credentials.
+ * The persistent state of a migration, stored in a schema of the target. It commits together with
+ * the rows that it describes, so a migration can be killed at any moment. It contains no
+ * credentials.
  */
 public final class MigrationState {
   static final String SCHEMA = "phenix_migration";

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the user has chosen.
+ * The user's options for a migration.
  *
  * @param asText columns, as {@code table.column}, that store the source's text of their values
  * @param excluded tables and other objects to leave out, by the names that the plan shows

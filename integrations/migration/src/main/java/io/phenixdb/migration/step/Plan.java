@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a migration creates in the target. PhenixDB has accepted every statement, in this order.
+ * The objects that a migration creates in the target. PhenixDB has accepted every statement, in
+ * this order.
  *
  * @param early the definitions that tables can depend on
  * @param late the definitions that follow the rows

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the source's own list of tables and columns with a plan, and the plan's definitions with
- * the target's. What only the target has is no difference: it may replace something that was left
- * out.
+ * the target's. Objects that exist only in the target are ignored, because they may replace
+ * something that was left out.
  *
  * @param migration null if the target has none
  */

@@ -47,7 +47,7 @@ import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds WITH. A named query is bound anew for each reference to it, as a view is. Confined to one
+ * Binds WITH. A named query is bound again for each reference to it, as a view is. Confined to one
  * statement.
  */
 final class CommonTables {

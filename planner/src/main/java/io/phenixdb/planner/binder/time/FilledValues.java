@@ -22,8 +22,8 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * The expressions that fill the gaps of a value from the buckets before and behind, for {@link
- * GapFilling}. Immutable.
+ * The expressions that fill gaps from the preceding and following buckets, for {@link GapFilling}.
+ * Immutable.
  *
  * @param keys the columns that keep the series apart
  * @param bucket the column of the buckets

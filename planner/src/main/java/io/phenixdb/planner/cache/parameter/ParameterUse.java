@@ -1,6 +1,6 @@
 package io.phenixdb.planner.cache.parameter;
 
-/** What a statement does with a parameter. It decides whether a value may be converted. */
+/** The role of a parameter in a statement. It decides whether a value may be converted. */
 public enum ParameterUse {
   /** It is stored in a column, cast or counts rows: conversion is what the statement asks for. */
   ASSIGNED,

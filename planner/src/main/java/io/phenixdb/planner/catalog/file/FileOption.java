@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every option of COPY and of the functions that read files, by its name here and by those that
- * PostgreSQL, DuckDB and others give it. What an option's text means is said where it is read.
+ * PostgreSQL, DuckDB and others give it. Each format documents the values that it accepts.
  */
 public enum FileOption {
   /** What kind of file it is. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The format options that a statement gives for a file. Immutable. An option has one value or a
- * list; reading a value that is none raises 22023 with the option's name.
+ * list. Reading an invalid value raises 22023 with the option's name.
  */
 public final class FileOptions {
   /** No options. */

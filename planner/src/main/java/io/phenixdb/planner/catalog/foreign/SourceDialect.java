@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The kinds of databases that foreign servers are, as their JDBC URLs tell. */
+/** The database product of a foreign server, derived from its JDBC URL. */
 public enum SourceDialect {
   POSTGRESQL,
   /** MySQL and MariaDB. */

@@ -9,9 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of base tables that {@code *} leaves out: the pseudo-columns that every table has
- * behind its own, those that keep expressions for indexes, and the times of versions that a table
- * with history has not declared; of system tables, their OID.
+ * The columns of base tables that {@code *} leaves out: pseudo-columns, index expressions, the
+ * implicit period of a table with history, and the OID of a system table.
  */
 public final class HiddenColumns {
   /** The row id, BIGINT NOT NULL. */

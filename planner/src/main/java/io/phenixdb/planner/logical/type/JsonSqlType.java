@@ -7,8 +7,8 @@ import org.apache.calcite.sql.SqlCollation;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * The types JSON and JSONB inside the planner: text without a limit that knows that it is JSON, so
- * that it is neither checked nor quoted again.
+ * The planner's types for JSON and JSONB: unbounded text that is marked as JSON, so that it is not
+ * validated or quoted again.
  */
 public final class JsonSqlType extends MarkedSqlType<Boolean> {
 

@@ -4,7 +4,7 @@ import org.apache.calcite.sql.type.BasicSqlType;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
-/** A type that Calcite does not know: one of its own, with a mark that tells it from the others. */
+/** A type that Calcite lacks, represented as one of its types with a distinguishing mark. */
 abstract class MarkedSqlType<M> extends BasicSqlType {
   final M mark;
   private final boolean nullable;

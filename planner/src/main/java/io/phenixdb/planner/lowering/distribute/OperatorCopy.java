@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies an operator with other inputs or expressions. It follows the components of the records in
- * {@code physical}, so that a new operator or field needs no case here. What has not changed keeps
- * its identity.
+ * {@code physical}, so that a new operator or field needs no case here. Unchanged operators keep
+ * their identity.
  */
 @SuppressWarnings("ReferenceEquality")
 final class OperatorCopy {

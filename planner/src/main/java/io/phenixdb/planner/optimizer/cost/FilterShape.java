@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the conjuncts of a scan's filter demand of the table's columns, by their ordinals.
+ * The conditions that a scan's filter puts on each column, by ordinal.
  *
  * @param equal columns that equal a value or one of a list, ascending
  * @param ranged other columns that have a bound or a prefix

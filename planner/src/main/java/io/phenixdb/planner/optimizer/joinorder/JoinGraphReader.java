@@ -20,7 +20,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Gathers a tree of inner joins, with the filters and the column-picking projections between them,
- * into one graph. What is anything else becomes an input.
+ * into one graph. Any other operator becomes an input.
  */
 final class JoinGraphReader {
   private static final double MAX_KEPT_SHARE = 0.5;

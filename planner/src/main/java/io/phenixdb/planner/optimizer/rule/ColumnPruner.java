@@ -23,7 +23,7 @@ import org.apache.calcite.util.mapping.Mappings;
 /**
  * Removes the columns that nothing reads.
  *
- * <p>The superclass finds the method for an operator by reflection, anew for each statement. It
+ * <p>The superclass finds the method for an operator by reflection, again for each statement. It
  * starts with the operator's exact class, and each miss costs an exception. These overloads end the
  * search at once for the most common operators.
  */

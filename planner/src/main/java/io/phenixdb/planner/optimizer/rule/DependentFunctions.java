@@ -25,8 +25,8 @@ import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Functions that return rows for an outer row deep within a lateral query, as rows for all outer
- * values of which the query picks those of its row: such a comparison can be decorrelated.
+ * Rewrites a correlated table function inside a lateral query into its rows for all outer values,
+ * and a filter for the current one. That filter can be decorrelated.
  *
  * <pre>
  * Correlate                                  Correlate

@@ -24,7 +24,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 
 /**
- * Gives places to the first rows alone where no others are wanted, so that a search can find them.
+ * Ranks only the first rows if the query needs no others, so that an index search can find them.
  *
  * <pre>
  * Sort(place or e, fetch k)                   Sort(place or e, fetch k)

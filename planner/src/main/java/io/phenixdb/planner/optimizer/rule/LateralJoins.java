@@ -18,8 +18,8 @@ import org.apache.calcite.tools.RelBuilder;
  * (Neumann, Improving Unnesting of Complex Queries, BTW 2025). A right side that reads a function's
  * rows stays as it is.
  *
- * <p>Each one that reads no outer row is treated by itself, for Calcite's implementation takes the
- * columns of one for those of the next.
+ * <p>Each one that reads no outer row is decorrelated separately, because Calcite confuses the
+ * columns of consecutive ones.
  */
 final class LateralJoins extends RelHomogeneousShuttle {
   private final RelBuilder builder;

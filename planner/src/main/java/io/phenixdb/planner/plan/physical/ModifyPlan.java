@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The root of a statement that changes rows. Output: the RETURNING columns (empty without
- * RETURNING); the update count is counted beside.
+ * RETURNING); the update count is reported separately.
  */
 public sealed interface ModifyPlan extends PhysicalPlan {
 

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes what the catalog stores as canonical text as PostgreSQL does: {@code x::text}, parentheses
- * around all operators, a line for each column and clause. What it has no words for, such as a
- * pattern in a graph, stays as it is. Stateless.
+ * around all operators, a line for each column and clause. Syntax that PostgreSQL lacks, such as a
+ * graph pattern, is unchanged. Stateless.
  */
 public final class PostgresText {
   private PostgresText() {}

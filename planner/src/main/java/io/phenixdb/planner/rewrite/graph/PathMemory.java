@@ -15,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which elements of a path are known behind each hop, and which of them a search must remember,
- * because a comparison farther on reads them. Elements of a repeated part are known until the
- * repetition ends, others until the path does. Immutable.
+ * The elements of a path that are bound after each hop, and those that a search must keep for a
+ * later comparison. Elements of a repeated part are known until the repetition ends, others until
+ * the path does. Immutable.
  */
 final class PathMemory {
   private final List<Comparison> comparisons;

@@ -11,8 +11,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path pattern of several edges: vertices and parts in turn. The first and the last vertex are
- * joined, and not searched for.
+ * A path pattern of several edges, as alternating vertices and parts. The first and the last vertex
+ * are joined, and not searched for.
  *
  * @param parts in the order of the text
  * @param between the vertices between the parts

@@ -19,7 +19,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the elements of a path into vertices and edges in turn, parenthesised sub-patterns in the
+ * Normalizes a path into alternating vertices and edges, with parenthesised sub-patterns in the
  * place of edges. One of a single edge between two plain vertices is a quantified edge.
  */
 final class PatternGroups {

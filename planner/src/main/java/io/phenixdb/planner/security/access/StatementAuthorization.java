@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the user may do what a planned statement does. The switches name every kind of statement
- * and change, so that a new one cannot pass unseen. What is read was checked while it was planned.
+ * and change, so that a new one cannot pass unseen. Read privileges are checked during planning.
  */
 public final class StatementAuthorization {
   private final AccessCheck check;

@@ -23,8 +23,8 @@ import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * RETURNING of an UPDATE, DELETE or MERGE that takes something from the other tables of the
- * statement: that is computed with the rows, and carried behind their columns.
+ * RETURNING of an UPDATE, DELETE or MERGE that reads the statement's other tables. These values are
+ * computed with the rows and appended to their columns.
  */
 final class JoinedReturning {
   private final List<Item> items;

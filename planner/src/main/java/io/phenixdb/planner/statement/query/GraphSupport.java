@@ -7,8 +7,7 @@ import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * What the graph packages add to planning: patterns rewritten before binding, table functions, and
- * rules.
+ * The graph extensions of the planner: pattern rewriting before binding, table functions and rules.
  */
 public interface GraphSupport {
   /** The statement with each GRAPH_TABLE replaced by a query. */

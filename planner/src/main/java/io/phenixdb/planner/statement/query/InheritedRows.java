@@ -21,8 +21,8 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * The rows of tables as those of a table that they inherit. Whoever may read the parent reads them.
- * Confined to one statement.
+ * The rows of tables as those of a table that they inherit. The privilege to read the parent covers
+ * them. Confined to one statement.
  */
 record InheritedRows(CatalogRelations relations, ActingUser user) {
   private static final ColumnDefinition TABLE_OID =

@@ -21,7 +21,7 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/** The moments that a statement names to tell versions of rows apart. Immutable. */
+/** The timestamps by which a statement selects row versions. Immutable. */
 public final class PastMoments {
 
   /** Functions that are called without parentheses, and look like columns until then. */

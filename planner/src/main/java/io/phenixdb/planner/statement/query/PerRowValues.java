@@ -20,8 +20,8 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
 
 /**
- * Plans a value of a select list whose subqueries read the row, where the row is not that of a
- * query but one that a modification has at hand. Stateless.
+ * Plans a select-list expression with subqueries that are correlated with the current row of a
+ * modification. Stateless.
  */
 final class PerRowValues {
   private PerRowValues() {}

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 
 /**
- * Finds out whether a client is the user that it says. A password is shown by SCRAM-SHA-256 and
- * never sent, but for one that was set by a release that kept no SCRAM verifier: it is asked for as
- * it is, which only encrypted connections and clients of the same machine get to see.
+ * Finds out whether a client is the user that it says. Passwords use SCRAM-SHA-256. One that was
+ * set by a release without SCRAM verifiers is requested in cleartext, but only from encrypted
+ * connections and local clients.
  */
 public final class Authentication {
   private static final String MECHANISM = "SCRAM-SHA-256";

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a client's messages. A message whose length is more than is allowed is refused before it is
- * read, and memory is taken for bytes that have come, not for those that are announced.
+ * Reads a client's messages. An oversized message is refused before it is read. Memory is allocated
+ * as bytes arrive, not from the announced length.
  *
  * <p>One thread reads; meanwhile another one may ask {@link #isGone}.
  */

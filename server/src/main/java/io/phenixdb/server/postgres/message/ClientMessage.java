@@ -11,7 +11,7 @@ import java.util.Arrays;
 
 /**
  * The body of a client's message, read from its beginning to its end. Valid until the next message
- * is read. What does not fit into the body raises 08P01. Confined to one thread.
+ * is read. Reading past the end of the body raises 08P01. Confined to one thread.
  */
 public final class ClientMessage {
   private final char type;

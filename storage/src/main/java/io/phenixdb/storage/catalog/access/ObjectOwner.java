@@ -1,4 +1,4 @@
 package io.phenixdb.storage.catalog.access;
 
-/** The owner of an object. What has no owner belongs to the superusers. */
+/** The owner of an object. Objects without an owner belong to the superusers. */
 public record ObjectOwner(SecuredObject object, String owner) {}

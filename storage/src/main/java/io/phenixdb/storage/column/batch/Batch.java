@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A batch of rows, column-wise, with an optional selection.
  *
- * <p>A selection names the physical rows that count, so that a filter need not copy columns that
- * nobody reads: {@link #column} gathers a column on first use and keeps it. What a caller sees is
- * always dense: row {@code i} of every column is logical row {@code i}. The selection is a list of
- * positions or, as cheap filters make it, a bit mask. A batch is confined to one thread at a time.
+ * <p>A selection vector lists the physical rows, so that a filter need not copy unused columns.
+ * {@link #column} gathers a column on first use and caches it. What a caller sees is always dense:
+ * row {@code i} of every column is logical row {@code i}. The selection is a list of positions or,
+ * as cheap filters make it, a bit mask. A batch is confined to one thread at a time.
  */
 public final class Batch {
   /** Rows that operators aim for in a batch. */

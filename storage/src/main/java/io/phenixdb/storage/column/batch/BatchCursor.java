@@ -3,8 +3,8 @@ package io.phenixdb.storage.column.batch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of batches that is pulled. Confined to one thread at a time; whoever opened it closes
- * it.
+ * A stream of batches that is pulled. Confined to one thread at a time; the caller that opens it
+ * closes it.
  */
 public interface BatchCursor extends AutoCloseable {
 

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A column of byte strings: text in UTF-8, binary, UUIDs and long decimals. Either one shared byte
- * array and offsets, or a dictionary of values and a code for each row; the latter is written out
- * when somebody asks for its bytes.
+ * array with offsets, or a dictionary with a code for each row. A dictionary is expanded on demand.
  */
 public final class BytesColumn implements ColumnVector {
   private static final VarHandle WORDS =

@@ -6,8 +6,8 @@ import io.phenixdb.storage.column.type.DataType;
  * The values of one column for the rows of a batch: dense, typed, immutable once it is shared.
  *
  * <p>A null row has its bit set in the null bitmap; what the value array holds there is unspecified
- * (but present). Columns may be shared between threads and batches; nobody writes into one that
- * came from elsewhere.
+ * (but present). Columns may be shared between threads and batches, so only a column's creator may
+ * write to it.
  */
 public sealed interface ColumnVector
     permits LongColumn, DoubleColumn, BytesColumn, VectorColumn, ArrayColumn {

@@ -3,8 +3,8 @@ package io.phenixdb.storage.column.codec;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 
 /**
- * An encoded block of which some rows are read without decoding the others; {@link BlockCodec#open}
- * makes it. It shares memory with the bytes that it was made of. Confined to one thread.
+ * An encoded block with random access to its rows, from {@link BlockCodec#open}. It shares memory
+ * with the bytes that it was made of. Confined to one thread.
  */
 @FunctionalInterface
 public interface EncodedColumn {

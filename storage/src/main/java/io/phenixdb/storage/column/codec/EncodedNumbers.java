@@ -3,9 +3,8 @@ package io.phenixdb.storage.column.codec;
 import java.nio.LongBuffer;
 
 /**
- * Encoded 64-bit numbers of which some are read without decoding the others; {@link
- * LongBlocks#open} makes them. They share memory with the bytes that they were made of. Confined to
- * one thread.
+ * Encoded 64-bit numbers with random access, from {@link LongBlocks#open}. They share memory with
+ * the bytes that they were made of. Confined to one thread.
  */
 sealed interface EncodedNumbers {
 

@@ -3,9 +3,8 @@ package io.phenixdb.storage.column.codec;
 import java.util.Arrays;
 
 /**
- * Codecs of 64-bit numbers. The shortest is taken: as they are; one for all; differences to the
- * smallest, packed, with or without exceptions; differences from each to the next; runs of equal
- * ones. Stateless.
+ * Codecs of 64-bit numbers. The shortest encoding is chosen: plain, constant, bit-packed frame of
+ * reference with or without exceptions, delta, or run-length. Stateless.
  */
 final class LongBlocks {
   static final int PLAIN = 0;

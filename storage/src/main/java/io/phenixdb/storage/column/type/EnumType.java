@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The labels of an enumeration, in their order. A column holds the code of each value's label;
- * codes ascend with the order and never change, so that values are compared as numbers and a label
- * may be renamed, or added between two others, without a look at the rows. Immutable.
+ * The labels of an enumeration, in their order. A column stores the code of each label. Codes
+ * follow the sort order and never change, so values compare as numbers, and renaming or inserting a
+ * label rewrites no rows. Immutable.
  *
  * @param id of the type in the catalog
  * @param name without its schema

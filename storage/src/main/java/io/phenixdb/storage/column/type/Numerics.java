@@ -10,7 +10,7 @@ import java.math.RoundingMode;
  * infinities are Doubles. NaN equals itself and is above all other values.
  *
  * <p>The key begins with three bytes for the sign and the exponent. The significant digits follow
- * in base 100. The tail counts the trailing zeros behind the point. Stateless.
+ * in base 100. The tail counts the trailing zeros after the decimal point. Stateless.
  */
 public final class Numerics {
   /** The most digits before the point. */

@@ -26,9 +26,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new database directory of a backup: the newest state not after the wanted moment, and the
- * log from there on up to that moment, which the opening of the database replays. MANIFEST.json is
- * written last; without it the directory is no database.
+ * Restores a backup into a new directory: the newest state at or before the target time, and the
+ * log up to that time, which recovery replays. MANIFEST.json is written last; without it the
+ * directory is no database.
  */
 public final class BackupRestore {
   private final Encryption encryption;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk of which one folder is in an object store, as far as backups use a disk. A file that is
+ * Maps one folder of a disk to an object store, for the operations that backups use. A file that is
  * created there grows in a local folder, and is stored when it is renamed to its name.
  *
  * <p>BACKUP.json, which is replaced each time, is a new object each time, {@code

@@ -38,8 +38,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every hour edges that are forgotten are deleted. Readers pass them over before.
  * </ol>
  *
- * <p>Events and edges looked at are bounded in each step, so that a busy database is learned from
- * by a sample.
+ * <p>Each step examines a bounded number of events and edges, so a busy database is sampled.
  */
 public final class EdgeLearner implements AutoCloseable {
   /** How long it is gathered before it is written. */

@@ -19,12 +19,12 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>A statement uses every edge between the vertices that it reads.
- *   <li>A session that reads a vertex has come to it from the latest of its last eight that has an
- *       edge with it: one that leads there, or else back. The time between does not matter.
+ *   <li>When a session reads a vertex, it is assumed to come from the latest of its last eight
+ *       vertices that is adjacent, preferably by a forward edge. The time between does not matter.
  * </ul>
  *
- * <p>Edges kept and edges looked at in a turn are bounded; what comes beyond is passed over.
- * Confined to one thread.
+ * <p>The edges that a step keeps and examines are bounded, and the excess is skipped. Confined to
+ * one thread.
  */
 final class UsedEdges {
   static final int MAX_EDGES = 1 << 16;

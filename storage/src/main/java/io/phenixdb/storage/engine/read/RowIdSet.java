@@ -12,8 +12,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 /**
  * A set of row ids. Built by one thread, then safe to read from many.
  *
- * <p>The ids of committed rows lie close together from 1 on: they are bits in pages of 65,536, so
- * that adding and asking take a few nanoseconds. Others, among them the negative ones of a
+ * <p>The ids of committed rows are dense from 1, so they are stored as bitmaps of 65,536 bits.
+ * Adding or testing an id takes a few nanoseconds. Others, among them the negative ones of a
  * transaction's own rows, are in a compressed bitmap.
  */
 public final class RowIdSet implements RowFilter {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How much of a table lies in a tier: rows (without those deleted or replaced), bytes at rest (with
- * them, until compaction), and segments (0 for the delta).
+ * A table's usage of a tier: live rows, stored bytes (including dead rows until compaction) and
+ * segments (0 for the delta).
  */
 public record TierUsage(TierPlace place, long rows, long bytes, int segments) {
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * adjacency.
  *
  * <p>The engine calls it from {@code apply}, one commit at a time; on creation and on opening it
- * feeds the rows of a scan through {@link #rowsCommitted}. Row ids never move, so nothing is told
- * about freezes, compactions and tier moves.
+ * feeds the rows of a scan through {@link #rowsCommitted}. Row ids are stable, so it is not
+ * notified of flushes, compactions or tier moves.
  */
 public interface DerivedIndex extends AutoCloseable {
 

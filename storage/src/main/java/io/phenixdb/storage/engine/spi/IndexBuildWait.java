@@ -2,7 +2,7 @@ package io.phenixdb.storage.engine.spi;
 
 import io.phenixdb.storage.runtime.protocol.MethodId;
 
-/** Whoever waits for a new vector index to arrange its vectors. */
+/** The callback of a statement that waits for a vector index build. */
 @FunctionalInterface
 public interface IndexBuildWait {
   /** Is told from time to time how many of them are arranged; says whether it waits on. */

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The driver's first card with a context of our own, in which the kernels are loaded: a fault there
- * reaches no other user of the card in this process, and closing frees all that was allocated.
+ * A private context on the first GPU, with the kernels loaded. A fault in it does not affect other
+ * users of the GPU in this process, and closing it frees all its memory.
  *
  * <p>One thread at a time, any thread: the context is current for the length of one call, since a
  * virtual thread may be on another carrier at the next. Methods throw {@link GpuException}; the

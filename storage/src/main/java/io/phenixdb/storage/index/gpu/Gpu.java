@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
  * The card that the vector indexes of a database share, if there is one. Thread-safe.
  *
  * <p>Nothing is looked for until an index has work that is large enough; then the card is opened
- * and has to pass a {@link CardTrial}. It is closed with the last index that has used it. After any
- * failure but a want of memory it is closed for good, and the processor does the work at hand and
- * all that follows: {@link Accelerator#status} says why. Wrong results are logged as a warning,
- * other failures at the debug level.
+ * and has to pass a {@link CardTrial}. It is closed with the last index that has used it. Any
+ * failure other than a lack of memory closes it permanently, and all work falls back to the CPU.
+ * {@link Accelerator#status} gives the reason. Wrong results are logged as a warning, other
+ * failures at the debug level.
  */
 public final class Gpu {
   private static final Logger LOGGER = LoggerFactory.getLogger(Gpu.class);

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copy of a store's vectors on a card, slot by slot: of the first ones where there is no room
- * for all. Searches bring it up to date, each by a bounded amount.
+ * A copy of a store's vectors in GPU memory, or of a prefix if not all fit. Searches bring it up to
+ * date, each by a bounded amount.
  *
  * <p>A slot is marked as copied <em>before</em> it is read, and the writer takes the mark away
  * <em>after</em> it has written: so a vector whose addition has returned is on the card or is known

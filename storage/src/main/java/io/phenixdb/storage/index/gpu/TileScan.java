@@ -11,9 +11,9 @@ import java.util.function.DoublePredicate;
 import java.util.function.IntConsumer;
 
 /**
- * The processor's part of an exact search: it ranks the slots of those tiles whose least key does
- * not rule them out, and all slots behind the tiles. Rows, their visibility and their distances are
- * the store's and the filter's alone. One search, one thread.
+ * The CPU's part of an exact search: it ranks the slots of the tiles that their least key does not
+ * exclude, and all slots after the last tile. Rows, their visibility and their distances are the
+ * store's and the filter's alone. One search, one thread.
  */
 final class TileScan {
   private final VectorStore store;

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
  * kernels {@code children} and {@code descend}. Where two distances are so close that the processor
  * might order them otherwise, the vector is left undecided, so the result is the processor's.
  *
- * <p>Some vectors of each batch are routed by the processor too, which checks the card and tells
- * how long the processor would have taken. One thread, under the lock of the {@link Gpu}.
+ * <p>The CPU also routes a sample of each batch, to verify the GPU's results and to estimate its
+ * own time. One thread, under the lock of the {@link Gpu}.
  */
 final class TreeDescent {
   private static final int BATCH_FLOATS = 1 << 22;

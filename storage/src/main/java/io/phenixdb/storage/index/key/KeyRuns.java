@@ -8,8 +8,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The part of an index that lies in files: every row with an id less than {@link #below}.
- * Immutable.
+ * The on-disk part of an index: every row with an id less than {@link #below}. Immutable.
  *
  * @param all the runs, from the oldest rows to the newest
  */

@@ -7,11 +7,11 @@ import java.lang.invoke.VarHandle;
  * An open-addressing map from long to positive long: one writer, any number of readers without
  * locks, constant time, 16 bytes a slot at a load of at most 5/8.
  *
- * <p>Inside: key and value lie next to each other. The writer stores the key, then the value with
- * release; a reader loads the value with acquire, then the key, and value 0 means an empty slot.
- * Slots are never freed: {@link #put} of a known key replaces the value, removal is a rebuild into
- * a new table by the owner. A table grows before a key would fill it beyond its load, so that the
- * search for an absent key always ends at an empty slot.
+ * <p>Each key is stored next to its value. The writer stores the key, then the value with release;
+ * a reader loads the value with acquire, then the key, and value 0 means an empty slot. Slots are
+ * never freed: {@link #put} of a known key replaces the value, removal is a rebuild into a new
+ * table by the owner. A table grows before a key would fill it beyond its load, so that the search
+ * for an absent key always ends at an empty slot.
  */
 public final class LongHashTable {
   private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>In each hop the vertices of the frontier fire, in order of their ids.
- *   <li>What a vertex receives adds up, also after it has fired; it fires once a run.
+ *   <li>A vertex accumulates activation even after it has fired, and fires once per run.
  *   <li>The next frontier are those that have not fired and have reached the threshold.
  *   <li>It ends with an empty frontier or after the last hop.
  * </ol>

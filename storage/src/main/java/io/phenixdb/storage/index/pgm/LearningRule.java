@@ -6,17 +6,16 @@ import java.util.concurrent.TimeUnit;
  * The rule that updates an edge's weight from its uses. Stateless.
  *
  * <ol>
- *   <li>Uses are counted. A count loses half of itself in a day, in a month, and in a year: three
- *       are kept side by side, since how fast habits change is known only afterwards.
- *   <li>Before a use is counted, each of the three says how likely it was. The one that was
- *       surprised least of late is read ({@link HalfLives}).
- *   <li>The edges of a vertex share a probability of 1: each by its count and half a use more
- *       (Krichevsky and Trofimov, 1981), so that an edge which was never used keeps a chance.
- *   <li>An edge of which the year's count has left less than a hundredth is forgotten.
+ *   <li>Uses are counted with exponential decay. There are three counts, with half-lives of a day,
+ *       a month and a year, since the best one is known only afterwards.
+ *   <li>Each count predicts a use before it is added. The one with the best recent predictions is
+ *       read ({@link HalfLives}).
+ *   <li>The probability of an edge among those of its vertex is proportional to its count plus one
+ *       half (Krichevsky and Trofimov, 1981), so an unused edge keeps a chance.
+ *   <li>An edge is forgotten when its count with the half-life of a year decays below 0.01.
  * </ol>
  *
- * <p>So a vertex that has learned nothing has equally likely edges, each use moves them, less and
- * less as there are more, and forgetting leads back.
+ * <p>The distribution starts uniform, and decays towards uniform without uses.
  */
 public final class LearningRule {
   /** How many counts are kept side by side. */

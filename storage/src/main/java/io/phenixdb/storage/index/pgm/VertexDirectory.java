@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The vertices of a graph: keys to dense ids, one space of ids for all vertex tables, and for each
- * vertex its row versions. An id is given out when a vertex row or an edge first names the key and
- * stays its key's for good, whether or not there is a row.
+ * vertex its row versions. An id is assigned when a vertex row or an edge first uses the key. It is
+ * permanent, whether or not the row exists.
  *
  * <p>A key is a long (one column of that layout) or encoded bytes; a vertex table uses one form.
  * One writer, any number of readers without locks; {@link #forgetRows} may run beside the writer.

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  *   <li>Assign: every vector to the nearest leaf that a narrow beam meets in a tree over these
  *       leaves; this repairs what the partition tore apart.
  *   <li>Fill: each leaf's centroid becomes the mean of its vectors, which are then encoded. The
- *       tree is made anew over these leaves ({@link NodeGrouping}).
+ *       tree is rebuilt over these leaves ({@link NodeGrouping}).
  * </ol>
  *
  * All three run on the common pool, at most one task a core at a time. Deterministic: the result

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Builds the inner nodes over finished leaves, from below: near leaves come together in nodes that
- * are nearly full, these in turn in nodes above them, until one is left. A tree of full nodes is as
- * flat as it can be, so that a search opens few of them.
+ * Builds the inner nodes bottom-up: it groups near leaves into nearly full nodes, and repeats that
+ * until one root is left. A tree of full nodes is as flat as it can be, so that a search opens few
+ * of them.
  *
  * <p>Nodes are divided in two along the line between two means, at the place nearest to the border
  * between them that leaves full groups on both sides; then each half again. O(n log n) distances.

@@ -39,12 +39,12 @@ import org.slf4j.LoggerFactory;
  *       exactly. {@link #maintain}, or a writer that finds the list full, moves them into the tree.
  *   <li>A search ({@link WideningSearch}) takes the current {@link TreeState}, routes to as many
  *       leaves as the {@link Calibration} says, scans their codes and ranks the survivors exactly.
- *   <li>The tree is built in bulk when more is fresh than it holds. Many vectors come into it step
- *       by step, with searches, changes and {@link #save} in between, so that a build that is
- *       interrupted goes on where it was saved.
- *   <li>When it has doubled or is to be retrained, {@link #maintain} makes a {@link Successor}, for
- *       which nobody waits.
- *   <li>{@code maintain} also measures anew after a tenth of the vectors has changed.
+ *   <li>The tree is built in bulk when more is fresh than it holds. A large build proceeds in
+ *       steps, between which searches, changes and {@link #save} can run, so an interrupted build
+ *       resumes from its last save.
+ *   <li>When it has doubled or needs retraining, {@link #maintain} builds a {@link Successor}
+ *       without blocking others.
+ *   <li>{@code maintain} also recalibrates after a tenth of the vectors has changed.
  *   <li>Where the {@link GraphPolicy} says so, {@code maintain} adds a proximity graph.
  * </ol>
  *

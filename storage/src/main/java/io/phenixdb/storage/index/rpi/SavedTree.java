@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A tree in a file: the space, the codec, the calibration, then the nodes from the root, each
  * before its children. The vectors are not in it; rows are named by their ids and looked up in the
- * store. Inner nodes hold no numbers of their own: what they know follows from their children. The
- * format is in docs/formats/vector-index.md.
+ * store. Inner nodes store no numbers, because these are derived from their children. The format is
+ * in docs/formats/vector-index.md.
  *
  * @param root its nodes have no numbers yet; null when none of its rows is left
  * @param builtSize vectors at the last bulk build

@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
  * factor depends on the query alone, hence one table a query. The standard error of xbar . (q - c)
  * is |q - c| * sqrt((1 - w^2) / (D - 1)), w = xbar . o / |o|.
  *
- * <p>The rotation is sign flips and Hadamard transforms, on two overlapping windows of a power of
- * two where the padded dimension is none. Immutable and thread-safe.
+ * <p>The rotation consists of sign flips and Hadamard transforms. If the padded dimension is not a
+ * power of two, it uses two overlapping windows that are. Immutable and thread-safe.
  */
 final class SignCodec implements VectorCodec {
   private static final VectorKernels KERNELS = VectorKernels.best();

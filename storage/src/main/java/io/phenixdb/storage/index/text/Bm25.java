@@ -4,9 +4,9 @@ package io.phenixdb.storage.index.text;
  * The relevance of a text for a word: BM25 (Robertson and Zaragoza, 2009) with k1 = 1.2 and b =
  * 0.75.
  *
- * <p>The length of a text is kept in a byte: exact up to 63 words, within an eighth beyond. What is
- * found by an index and what is computed from a text are the same number: scores are multiples of
- * 2<sup>-32</sup>, so that their sums do not depend on the order.
+ * <p>The length of a text is kept in a byte: exact up to 63 words, within an eighth beyond. An
+ * index and a direct computation give identical scores: they are multiples of 2<sup>-32</sup>, so
+ * their sums do not depend on the order.
  */
 public final class Bm25 {
   private static final double K1 = 1.2;

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Turns a {@link TsQuery} into what a full-text index can search for. The index knows no weight
- * classes, and phrases of plain words only. For other queries it finds a superset of the matching
- * texts, which the caller has to check. Stateless.
+ * Turns a {@link TsQuery} into what a full-text index can search for. The index stores no weight
+ * classes, and supports only phrases of plain words. For other queries it finds a superset of the
+ * matching texts, which the caller has to check. Stateless.
  */
 public final class IndexQueries {
   private static final TextQuery EVERY = new TextQuery.Every();

@@ -8,8 +8,7 @@ import java.util.Objects;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * The term weights of a query in a corpus. Whoever scores with the same weights gets the same
- * numbers. Immutable.
+ * The term weights of a query in a corpus. The same weights always give the same scores. Immutable.
  */
 public final class QueryWeights {
   private final Map<String, Double> weights = new HashMap<>();

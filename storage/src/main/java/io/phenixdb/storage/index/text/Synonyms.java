@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Words and phrases that mean the same: {@code car, automobile; nyc, new york}. A semicolon or the
- * end of a line ends a group. What is in two groups means what either has; the groups stay apart.
- * Immutable.
+ * end of a line ends a group. A word in two groups matches the words of both, but the groups are
+ * not merged. Immutable.
  */
 final class Synonyms {
   /** Words and phrases that mean the same as one of them. */

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * PostgreSQL's two measures of how well the words of a text fit a query. Neither knows how rare a
- * word is.
+ * PostgreSQL's two measures of how well the words of a text fit a query. Neither uses document
+ * frequencies.
  *
  * @param weights what the classes D, C, B and A count, each from 0 to 1
  * @param normalization a sum of flags that divide the rank: 1 by the logarithm of the text's

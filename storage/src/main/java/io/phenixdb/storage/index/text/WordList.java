@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * The words of a text with their positions, which count from 1: PostgreSQL's {@code tsvector},
- * written {@code 'cat':2A,5 'mat':7}. A letter behind a position is its class, from A, which counts
- * most, to D, which is not written. Confined to one thread.
+ * written {@code 'cat':2A,5 'mat':7}. A letter after a position is its weight class, from A
+ * (highest) to D (the default, which is omitted). Confined to one thread.
  */
 public final class WordList {
   private static final Pattern WORD =

@@ -1,8 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 /**
- * The distances between vectors that SQL and the vector indexes know; smaller is nearer for each of
- * them.
+ * The vector distances of SQL and of the vector indexes. For each, smaller is nearer.
  *
  * <ul>
  *   <li>{@code EUCLIDEAN}, {@code EUCLIDEAN_SQUARED}: L2 and its square

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The index without a structure: every search ranks every vector. What distances use that no
- * partition of space serves, and the truth that other indexes are measured against.
+ * The index without a structure: every search ranks every vector. It serves the distances that no
+ * spatial index supports, and is the ground truth for the recall of other indexes.
  *
  * <p>Searches run concurrently with each other and with one writer; writers exclude each other.
  */

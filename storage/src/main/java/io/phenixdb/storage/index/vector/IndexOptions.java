@@ -5,9 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The settings written behind WITH when an index is made, of those that its method has. Immutable.
- */
+/** The options of an index method, from the WITH clause of CREATE INDEX. Immutable. */
 public final class IndexOptions {
   private final Map<String, String> written;
 

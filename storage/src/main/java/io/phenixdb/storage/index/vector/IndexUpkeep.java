@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * The maintenance state of a vector index: the lock of its structure, the removals that wait for
  * that lock, and the count of changes since the last calibration.
  *
- * <p>Thread-safe; what asks for the lock says so. Additions and removals come from one thread at a
- * time, as {@link VectorIndex} demands.
+ * <p>Thread-safe; methods that require the lock document it. Additions and removals come from one
+ * thread at a time, as {@link VectorIndex} demands.
  */
 public final class IndexUpkeep {
   /** Changes since the last measurement, as a share of the rows, that make the next one due. */

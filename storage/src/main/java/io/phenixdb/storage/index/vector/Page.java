@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * StructureWriter}. Thread-safe.
  *
  * <p>A page of a file that was opened is verified when it is first read. A damaged page reads as
- * zeros and tells its index, so that a commit that meets it does not fail.
+ * zeros and notifies its index, so that a commit that reads it does not fail.
  */
 public final class Page {
   private static final Logger LOGGER = LoggerFactory.getLogger(Page.class);

@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Writes the structure of an index as numbers, little endian, in frames with a checksum each: u32
- * length of the payload, u32 CRC32C of the payload, the payload. A number lies in one frame as a
- * whole. {@link StructureReader} reads them back in the same order.
+ * length of the payload, u32 CRC32C of the payload, the payload. A number never spans two frames.
+ * {@link StructureReader} reads them back in the same order.
  *
  * <p>Confined to one thread. The last frame and the {@link Page}s, which follow the frames, are
  * written by {@link #finish}.

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a commit until all have come. Those of a large one go into files, where its rows
- * stay. Confined to one thread.
+ * Buffers the records of a commit until it is complete. A large commit spills to files, which then
+ * back its rows. Confined to one thread.
  */
 public final class CommitParts {
   /** Small beside the heap: the replica and the change feed of every shard may hold as much. */

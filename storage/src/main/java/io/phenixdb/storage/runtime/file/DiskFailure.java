@@ -17,8 +17,8 @@ import java.util.Locale;
 /**
  * Translates a disk's {@link IOException} to an error for the user. Stateless.
  *
- * <p>Java passes on no error number, only the sentence of the operating system, in the language of
- * the machine. What a full disk is called there is asked once, of the device that is always full.
+ * <p>Java reports no error number, only the operating system's message. The localized message for a
+ * full disk is obtained once, by writing to {@code /dev/full}.
  */
 public final class DiskFailure {
   private static final Path FULL_DEVICE = Path.of("/dev/full");

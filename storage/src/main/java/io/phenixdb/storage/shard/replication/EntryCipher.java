@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts the entries of an encrypted database: all but their heads, which have format version
- * {@value #FORMAT_VERSION} then. Those of a plain one pass as they are. Thread-safe.
+ * {@value #FORMAT_VERSION} then. Those of an unencrypted database are unchanged. Thread-safe.
  */
 final class EntryCipher {
   static final byte FORMAT_VERSION = 2;

@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Records are gathered until one says that it is the last of what belongs together.
- *   <li>What this machine had before it was opened again is passed over: the PLACE records of its
- *       own log tell how far that went.
+ *   <li>Entries that were applied before a restart are skipped, according to the PLACE records of
+ *       the local log.
  *   <li>A part of a commit across shards waits for its decision in the {@link ApplyQueue}.
- *   <li>The rest is written into its own log. What this machine has proposed itself waits in the
- *       {@link CommitSequencer}, ready to be applied; what others have proposed is decoded.
+ *   <li>The rest is written into its own log. This node's own proposals wait in the {@link
+ *       CommitSequencer}, ready to be applied. Those of other nodes are decoded.
  * </ol>
  */
 public final class Replica implements SharedLog.Reader {

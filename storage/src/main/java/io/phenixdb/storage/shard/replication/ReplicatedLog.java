@@ -26,12 +26,12 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commit log of a machine that shares its database with others. What is appended here travels
- * through the shared log and comes back as {@link Replica} takes it; only then does it get into the
- * machine's own log, which the rest of the engine reads. Thread-safe.
+ * The commit log of a machine that shares its database with others. An appended record is
+ * replicated through the shared log. When {@link Replica} receives it, it is written to the local
+ * log, which the rest of the engine reads. Thread-safe.
  *
- * <p>A future completes when a majority has the records on its disks. When the machine stops to
- * lead meanwhile, it completes as soon as the shared log tells what became of them.
+ * <p>A future completes when a majority has the records on its disks. If the node loses leadership
+ * meanwhile, it completes when the shared log shows their outcome.
  */
 public final class ReplicatedLog implements CommitLog {
   private final CommitLog own;

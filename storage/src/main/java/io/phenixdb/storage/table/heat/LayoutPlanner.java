@@ -12,12 +12,11 @@ import java.util.List;
  * <ol>
  *   <li>Were the whole table sorted so, the classes would fill the memory that its blocks take by
  *       now, the busiest first: a fractional knapsack, for which being greedy is best.
- *   <li>What a segment would still miss are the reads of the rest. But not each of them: where
- *       reads come in runs, one miss serves many, so a class causes at most as many misses as the
- *       whole segment does. Where runs rule there is nothing to save, and order by key stays.
- *   <li>A segment is written anew once the misses that this would have saved have cost more than
- *       writing does. So no forecast is needed, and writing never costs more than it could have
- *       saved by then.
+ *   <li>The remaining misses of a segment are the reads of its other rows. But not each of them:
+ *       where reads come in runs, one miss serves many, so a class causes at most as many misses as
+ *       the whole segment does. Where runs rule there is nothing to save, and order by key stays.
+ *   <li>A segment is rewritten once its avoidable misses have cost more than the rewrite. So no
+ *       forecast is needed, and writing never costs more than it could have saved by then.
  * </ol>
  */
 public final class LayoutPlanner {

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edges along which activation spreads, as likely as was learned. The edges of a vertex that
- * are of one table and followed one way share as much as if they were alike, each according to its
- * probability; so tables of which nothing is learned keep their part. Used for one run.
+ * The edges along which activation spreads, as likely as was learned. The edges of a vertex with
+ * the same table and direction keep their unweighted share, and divide it by their probabilities.
+ * Tables without learned edges are therefore unaffected. Used for one run.
  */
 final class LearnedSpread implements ActivationSpread.Edges {
   private final GraphView graph;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A transaction's uncommitted additions to a graph: its vertices, those with new keys under ids
- * behind the directory's, and its edges both ways. Taken once when a view is made.
+ * A transaction's uncommitted additions to a graph: its vertices, and its edges in both directions.
+ * New keys get ids after those of the directory. Taken once when a view is made.
  */
 final class UncommittedGraph {
   /** An own edge seen from one of its ends. */

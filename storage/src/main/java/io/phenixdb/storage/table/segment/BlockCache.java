@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decoded blocks of all segments, bounded by bytes. Thread-safe; one an engine.
  *
- * <p>The replacement is S3-FIFO (Yang et al., SOSP 2023): what is new enters a probationary queue
- * of a tenth of the room; what is read again before it leaves that queue, or soon after, enters the
- * main one, where each read up to three saves it one round. So one scan does not drive out what
- * lookups need. Departures: sizes are bytes, and the ghosts of evicted blocks stay in the slots of
- * their segment instead of a table of their own.
+ * <p>Eviction is S3-FIFO (Yang et al., SOSP 2023). A new block enters a probationary queue with a
+ * tenth of the capacity. If it is read again there, or soon after its eviction, it enters the main
+ * queue, where each of up to three reads keeps it for another round. So one scan does not drive out
+ * what lookups need. Departures: sizes are bytes, and the ghosts of evicted blocks stay in the
+ * slots of their segment instead of a table of their own.
  *
  * <p>What {@link BulkWork} decodes passes through a small ring instead, like PostgreSQL's buffer
  * access strategies. Those blocks evict nothing, and become garbage before the collector promotes

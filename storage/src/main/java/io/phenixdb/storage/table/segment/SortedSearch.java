@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Finds values in a sorted column of a segment: the zone maps tell the block, and only that block
  * is decoded. Stateless but for what it was made of; thread-safe.
  *
- * <p>With a model the search begins where it guesses and goes on in steps that double, so that a
- * good guess makes it short and a bad one never makes it wrong. Without one it halves.
+ * <p>With a learned model, it is an exponential search from the predicted position, so a bad
+ * prediction only costs time. Without one it halves.
  */
 public final class SortedSearch {
   private static final int FIRST_STEP = 8;

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Wakes those who wait for commits; costs a commit nothing while there are none. Thread-safe. */
+/** Wakes the threads that wait for commits. It costs nothing while there are none. Thread-safe. */
 public final class CommitSignal {
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
 

@@ -34,8 +34,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that an open database knows, in memory. It changes in {@link #apply} alone, which one
- * thread at a time calls in commit order; readers see a commit once it is {@link #published}.
+ * The in-memory state of an open database. It changes in {@link #apply} alone, which one thread at
+ * a time calls in commit order; readers see a commit once it is {@link #published}.
  *
  * <p>{@code apply} reads no clock and makes no choice, so that replaying a log gives the same
  * state.

@@ -54,8 +54,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The vector indexes, full-text indexes and graphs that follow the committed rows. Changed by
- * whoever applies commits; {@link #find} and {@link #maintain} may be called by any thread.
+ * The vector indexes, full-text indexes and graphs that follow the committed rows. Changed by the
+ * thread that applies commits; {@link #find} and {@link #maintain} may be called by any thread.
  */
 public final class IndexFollowers {
   private static final Logger LOGGER = LoggerFactory.getLogger(IndexFollowers.class);

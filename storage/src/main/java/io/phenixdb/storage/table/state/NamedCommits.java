@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * The recent commits of transactions whose ids were requested, so that their outcomes can be looked
- * up. Such an id is odd, which the log tells every machine and every restart. Thread-safe.
+ * up. Such an id is odd, so every node recognizes it in the log, also after a restart. Thread-safe.
  */
 public final class NamedCommits {
   /** What the id of a transaction gets added when it is asked for. */

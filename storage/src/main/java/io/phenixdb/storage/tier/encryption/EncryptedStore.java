@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
  * schema's data key, and left out for the key that schemas share. The salt is the SHA-256 of the
  * name, so that reading a part costs one request. That is safe as long as a name never means two
  * contents. Objects from before their schema had a key, or the database was encrypted, are found
- * under the names that they have. What is made by {@link #putNew} is as it is: it tells copies of
- * the database of each other. Thread-safe.
+ * under the names that they have. Objects of {@link #putNew} are not encrypted, because copies of
+ * the database detect each other through them. Thread-safe.
  */
 final class EncryptedStore implements RemoteStore {
   static final String ENDING = ".sealed";

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of schema keys that are stored beside the master key, one file each. No backup has
- * them, so deleting a part destroys its key. A destroyed part leaves an empty file, which tells it
- * from one that was lost. Thread-safe.
+ * them, so deleting a part destroys its key. A destroyed part leaves an empty file, which
+ * distinguishes it from a lost one. Thread-safe.
  */
 final class KeyParts {
   private static final int NAME_BYTES = 8;

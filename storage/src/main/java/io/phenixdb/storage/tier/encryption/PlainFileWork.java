@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>{@link #begin}, while nobody else uses the database: the wrapped keys, then the few files
  *       that are replaced now and then, the manifest among them.
- *   <li>{@link #step}, while it is used: all others, which never change. Whoever reads a plain one
- *       goes on with it.
+ *   <li>{@link #step}, while it is used: all others, which never change. Readers that have opened
+ *       an unencrypted file continue to use it.
  * </ol>
  */
 public final class PlainFileWork {

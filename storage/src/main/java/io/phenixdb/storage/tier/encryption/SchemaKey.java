@@ -3,8 +3,8 @@ package io.phenixdb.storage.tier.encryption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data key of a schema as it is stored, in two parts that say nothing without each other. Its
- * components are members of ENCRYPTION.json: renaming one changes the format.
+ * The stored data key of a schema, split into two parts that are useless alone. Its components are
+ * members of ENCRYPTION.json: renaming one changes the format.
  *
  * @param schema whose rows it encrypts
  * @param part the file with the other part, which goes when the schema is dropped; null from then

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  *       waits for the next schema of the name.
  *   <li>Before the commit that drops a schema is logged, its key is noted as doomed. Once the
  *       commit is durable, the part of the key that is kept beside the master key is destroyed,
- *       then the key is noted as gone. A crash in between is made good by the next opening, which
- *       knows whether the schema is still there.
+ *       then the key is noted as gone. After a crash in between, the next opening completes or
+ *       undoes the change, depending on whether the schema exists.
  * </ol>
  *
  * <p>The default schema cannot be dropped and temporary ones hold nothing that lasts: they have the

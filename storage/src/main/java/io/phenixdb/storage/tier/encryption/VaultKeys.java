@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A master key in the transit engine of HashiCorp Vault, which it never leaves: Vault wraps and
- * unwraps. The token comes from where Vault's own tools look for it. Vault keeps no parts of
- * schemas' keys: they are in a folder, which is named behind a {@code #}.
+ * unwraps. The token comes from where Vault's own tools look for it. The parts of schema keys are
+ * not in Vault, but in a folder whose path follows a {@code #}.
  */
 final class VaultKeys implements MasterKeys {
   /** What {@code encryption_key} begins with. */

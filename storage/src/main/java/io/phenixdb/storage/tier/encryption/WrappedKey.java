@@ -1,8 +1,8 @@
 package io.phenixdb.storage.tier.encryption;
 
 /**
- * A data key as it is stored. Its components are members of ENCRYPTION.json: renaming one changes
- * the format.
+ * A data key in its stored, wrapped form. Its components are members of ENCRYPTION.json: renaming
+ * one changes the format.
  *
  * @param id its number in the database
  * @param masterKey what the master key that has wrapped it is called

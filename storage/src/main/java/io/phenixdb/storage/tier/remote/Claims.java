@@ -14,21 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose the objects of a place are. A directory that was copied names the same objects as the
- * other; neither may delete them.
+ * Tracks which database owns the objects of a location. A copied directory refers to the same
+ * objects as its original, so neither may delete them.
  *
- * <p>Below the root of a place are numbered objects, {@code ROOT/claims/NUMBER}, each made with the
- * condition that there is none, each with a word that only its maker knows:
+ * <p>Claims are numbered objects, {@code ROOT/claims/NUMBER}. Each is created by a conditional put
+ * and holds a random token:
  *
  * <ol>
  *   <li>A database claims the next number when it has been opened, and before it deletes anything.
- *   <li>Whoever finds a number taken by another one is not alone. It adds a claim behind the last,
- *       so that the others find out before they delete again, and from then on uses a root of its
- *       own. What is below the old one stays there for good.
+ *   <li>If the number is taken, another copy of the database uses the same root. The database then
+ *       appends a claim, so that the others notice before they delete again, and switches to a new
+ *       root. Objects below the old root are never deleted.
  * </ol>
  *
- * <p>The number and the word are on disk before the claim is made: after a crash, or when the
- * answer was lost, the word tells whose it is. Confined to one thread at a time.
+ * <p>The number and the token are written to disk first, so that the database recognizes its own
+ * claim after a crash or a lost response. Confined to one thread at a time.
  */
 final class Claims {
   private static final Logger LOGGER = LoggerFactory.getLogger(Claims.class);

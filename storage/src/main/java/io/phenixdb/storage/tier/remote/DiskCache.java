@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parts of objects on the local disk, a file each, named {@code OBJECT@OFFSET+LENGTH}; those read
- * longest ago go when there is no room. It outlives the process. What cannot be kept is not, and
- * what is damaged shows when its block is decoded. Thread-safe.
+ * An LRU cache of object ranges on the local disk, each in a file named {@code
+ * OBJECT@OFFSET+LENGTH}. It outlives the process. A failed write is ignored, and damage is detected
+ * when the block is decoded. Thread-safe.
  */
 final class DiskCache {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskCache.class);

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps room on the disk ahead of what is written to a queue. Chronicle writes through mappings of
- * files that are longer than what they take on the disk; where a page finds no place, that ends in
- * a fault of the process instead of an error. So zeros are written there first, as to any file.
+ * Preallocates disk space ahead of a queue's writes. Chronicle writes through mappings of files
+ * that are longer than what they take on the disk; where a page finds no place, that ends in a
+ * fault of the process instead of an error. So zeros are written there first, as to any file.
  * Guarded by the queue.
  */
 final class QueueRoom {

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The holders of each lock in a {@link LockTable}. Thread-safe.
  *
  * <p>A lock that one transaction alone wants, or that all only share, is an entry of a concurrent
- * map, taken and given back without a mutex. It becomes a {@link LockQueue} when somebody else asks
- * for it; all of these are guarded by one mutex, under which it is also found out whether waiting
- * would have an end.
+ * map, taken and given back without a mutex. It becomes a {@link LockQueue} when another owner
+ * requests it. One mutex guards all queues and deadlock detection.
  *
  * <p>A row in a bitmap of {@link ManyLocks} belongs to the holder of that bitmap. An entry of
  * another holder for it is an attempt that is about to fail.

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the groups of a binary log into changes. What it does not know to be harmless, it reports.
+ * Turns the groups of a binary log into changes. It reports every event that is not known to be
+ * harmless.
  */
 final class BinlogReader implements ChangeLog.Reader {
   /** The flag of statements that use a temporary table, which can hide a followed one. */

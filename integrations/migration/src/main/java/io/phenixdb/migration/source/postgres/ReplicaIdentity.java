@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The replica identity of a table or leaf partition, as it is and as a migration needs it.
+ * The current and the required replica identity of a table or leaf partition.
  *
  * <p>PostgreSQL refuses UPDATE and DELETE unless each publication of a table contains all columns
  * of its identity. FULL includes generated columns from version 18 on, and virtual ones cannot be

@@ -22,7 +22,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves out a join with the vertices that edges lead to when nothing but their keys is wanted.
+ * Removes a join with the destination vertices of edges if only their keys are used.
  *
  * <pre>
  * Join(e.destination = v.key)               Project(*, e.destination as v.key)
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The adjacency lists only edges whose two vertices exist, and a key is unique: the join neither
  * drops nor repeats a row. Projections and filters may stand between. It does not fire when the
- * vertices are filtered or read from some tiers alone. It belongs behind {@link ExpandRule}, which
- * looks for these joins.
+ * vertices are filtered or read from some tiers alone. It must run after {@link ExpandRule}, which
+ * matches these joins.
  */
 final class VertexJoinRule extends RelOptRule {
 

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the indexes that narrow down the rows of a filter, or have them in a wanted order. Which of
- * them is read is decided when the scan starts, from the number of entries in its ranges.
+ * Finds the indexes that serve a filter or provide a required order. Which of them is read is
+ * decided when the scan starts, from the number of entries in its ranges.
  */
 final class IndexChoice {
   /** The scan counts the entries of at most so many alternatives. */

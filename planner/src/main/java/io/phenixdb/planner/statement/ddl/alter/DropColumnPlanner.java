@@ -27,8 +27,8 @@ import java.util.Set;
 
 /**
  * Plans ALTER TABLE DROP COLUMN: the column's own keys, checks and indexes go with it; what other
- * objects need of it goes with CASCADE only. The ordinals behind the column move up by one in the
- * table's own definition and its indexes; the catalog moves those of other objects.
+ * objects need of it goes with CASCADE only. The ordinals of later columns decrease by one in the
+ * table's definition and its indexes. The catalog renumbers those in other objects.
  */
 public record DropColumnPlanner(DdlScope scope) {
 

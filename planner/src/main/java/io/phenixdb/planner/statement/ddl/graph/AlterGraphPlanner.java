@@ -22,8 +22,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
 /**
- * Plans ALTER PROPERTY GRAPH: the definition as it is, as text, is parsed, altered and planned like
- * a CREATE OR REPLACE, so that every rule of a definition holds for what comes out.
+ * Plans ALTER PROPERTY GRAPH. The text of the current definition is parsed, changed and planned
+ * like CREATE OR REPLACE, so the result is validated in the same way.
  */
 public record AlterGraphPlanner(DdlScope scope) {
 

@@ -7,10 +7,9 @@ import java.util.Arrays;
 
 /**
  * Breadth-first search that changes its direction (Beamer, Asanović, Patterson,
- * Direction-Optimizing Breadth-First Search, SC 2012). While few vertices are at the front, their
- * edges are followed; when many are, each vertex that has not been reached looks for one of them
- * among its predecessors, and stops at the first: on graphs with hubs that looks at a small part of
- * the edges. O(|V| + |E|).
+ * Direction-Optimizing Breadth-First Search, SC 2012). A small frontier is expanded top-down. A
+ * large one is expanded bottom-up: each unvisited vertex stops at its first predecessor in the
+ * frontier, which examines few edges on graphs with hubs. O(|V| + |E|).
  *
  * <p>Symbols of the paper: {@code ALPHA} and {@code BETA} are its alpha and beta. Departures: where
  * the edges are not there by their targets and the graph is used once, it stays top-down, for

@@ -12,8 +12,8 @@ import java.util.Arrays;
  * is empty; then comes the next.
  *
  * <p>Departures: a bucket is as wide as it takes for a share of those that wait, whatever the
- * weights, and light and heavy edges are followed alike. Where that means too many looks at the
- * same vertices it gives up, and leaves the rest to its caller.
+ * weights, and light and heavy edges are followed alike. If that relaxes the same vertices too
+ * often, it stops and leaves the rest to its caller.
  */
 final class DeltaStepping {
   private static final VarHandle DISTANCES = MethodHandles.arrayElementVarHandle(double[].class);

@@ -6,10 +6,7 @@ import io.phenixdb.storage.index.pgm.dense.VertexParts;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The neighbours of each vertex as sets, ascending: parallel edges are one, self loops are none.
- * Immutable.
- */
+/** The sorted neighbours of each vertex, without parallel edges and self loops. Immutable. */
 final class NeighborSets {
   private final EdgeLists edges;
   private final int[] starts;

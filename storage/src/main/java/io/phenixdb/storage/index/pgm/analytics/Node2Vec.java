@@ -11,10 +11,10 @@ import java.util.SplittableRandom;
  * Leskovec, node2vec: Scalable Feature Learning for Networks, KDD 2016), learned by skip-gram with
  * negative samples (Mikolov et al., Distributed Representations of Words and Phrases, NIPS 2013).
  *
- * <p>Directions, parallel edges and self loops are left out. Departures: the next vertex of a walk
- * is drawn among all neighbours and kept with the probability that its weight asks for, instead of
- * from a table for each edge; walks are used as they are made, not stored. O(walks * length *
- * window * dimension) a vertex. Deterministic by seed; one thread.
+ * <p>Directions, parallel edges and self loops are left out. Unlike the paper, it draws the next
+ * vertex by rejection sampling instead of from an alias table for each edge, and streams the walks
+ * instead of storing them. O(walks * length * window * dimension) a vertex. Deterministic by seed;
+ * one thread.
  */
 public final class Node2Vec {
   private static final int NEGATIVES = 5;

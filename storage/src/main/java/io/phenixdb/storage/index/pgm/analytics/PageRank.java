@@ -14,10 +14,9 @@ import java.util.Arrays;
  * keeps (1 - d) / |V|, receives d times the rank of each in-neighbour divided by that one's
  * out-degree, and an equal share of d times the rank of all vertices without out-edges.
  *
- * <p>Without a tolerance the iterations are made as they are defined. With one, what they approach
- * is wanted, and it is approached faster: the vertices are taken block by block, and each block
- * sees the new ranks of those before it (Gauss-Seidel); as the ranks then need not add up to 1,
- * they are scaled after each iteration.
+ * <p>Without a tolerance, it runs plain power iterations. With one, it uses block Gauss-Seidel
+ * iterations, which converge faster because each block sees the new ranks of the earlier ones. The
+ * ranks are then normalized after each iteration.
  *
  * <p>Parallel edges count each. Deterministic, whatever the number of threads. O(|V| + |E|) an
  * iteration and in memory.

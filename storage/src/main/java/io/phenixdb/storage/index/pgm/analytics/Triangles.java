@@ -8,9 +8,9 @@ import io.phenixdb.storage.index.pgm.dense.VertexParts;
  * Counts triangles round each vertex, each once, from its corner of the fewest neighbours.
  * O(|E|^1.5).
  *
- * <p>Vertices are numbered anew, those with the most neighbours first: most lookups are about them,
- * and so stay in a small part of the marks. Their own neighbours are kept as sets of bits, 64 of
- * which are compared at once. Used once; several threads look at different vertices.
+ * <p>Vertices are renumbered by descending degree, so that most lookups hit a small part of the
+ * marks. The neighbours of those first vertices are bitmaps, which are intersected 64 bits at a
+ * time. Used once; several threads look at different vertices.
  */
 final class Triangles {
   /** Vertices whose neighbours may be kept as bits: 16 MB at most. */

@@ -15,8 +15,8 @@ import java.util.Map;
  * Connectivity Computation via Subgraph Sampling, IPDPS 2018). This shortcut is used only if the
  * edges are indexed in both directions.
  *
- * <p>Several threads join at the same time. A parent comes before its children, so that the root of
- * a component is its first vertex in the end, whoever has joined what.
+ * <p>Several threads join at the same time. A parent precedes its children, so the root of a
+ * component is its first vertex, whatever the order of the unions.
  */
 final class WeakComponents {
   private static final VarHandle PARENTS = MethodHandles.arrayElementVarHandle(int[].class);

@@ -5,7 +5,7 @@ import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import java.util.Arrays;
 
 /**
- * An undirected graph with weights: each edge lies at both of its ends, a self loop once with twice
+ * An undirected weighted graph. Each edge is stored at both ends, and a self loop once with twice
  * its weight. Immutable.
  */
 final class WeightedGraph {

@@ -5,8 +5,7 @@ import io.phenixdb.storage.index.pgm.dense.EdgeLists;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The matches of a pattern one after the other, found as they are asked for by {@link
- * PatternBinding}. Confined to one thread.
+ * Lazily enumerates the matches of a pattern with {@link PatternBinding}. Confined to one thread.
  */
 public final class PatternMatches {
   private static final int CHECK_MASK = (1 << 12) - 1;

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.index.pgm.path;
 
-/** Decides which edges paths may follow, by the elements beside the edge and behind it. */
+/** Decides which edges a path may follow, from the edge's endpoints and the earlier elements. */
 @FunctionalInterface
 public interface EdgeTest {
 

@@ -2,7 +2,7 @@ package io.phenixdb.storage.index.pgm.path;
 
 import org.jspecify.annotations.Nullable;
 
-/** Paths from one vertex, searched for as they are asked for. Confined to one thread. */
+/** Lazily enumerates the paths from one vertex. Confined to one thread. */
 @FunctionalInterface
 public interface PathIterator {
   /** No paths. */

@@ -9,8 +9,8 @@ import java.util.Arrays;
  * Partial paths that share their beginnings: each node is a path, its parent the path without the
  * last edge. Bounded. Confined to one thread.
  *
- * <p>Nodes lie in pages: a tree grows without being copied, so that it never holds much more than
- * it says.
+ * <p>Nodes are stored in pages, so a tree grows without copying and stays close to its reported
+ * size.
  */
 final class PathTree {
   private static final int PAGE_SHIFT = 8;

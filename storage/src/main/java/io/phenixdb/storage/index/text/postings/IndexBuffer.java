@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that came last. All methods are called under the index's lock; what the views return
- * stays as it is when more rows come, so that it is read without the lock.
+ * The rows that came last. All methods are called under the index's lock. Views are unaffected by
+ * later rows, so they are read without it.
  */
 final class IndexBuffer implements PartView {
   /** Rows after which it is frozen. */

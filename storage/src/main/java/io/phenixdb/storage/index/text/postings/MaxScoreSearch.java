@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The words are sorted by the best score that they can give there.
- *   <li>The first ones, as long as they are together below the worst of the best so far, cannot
- *       make a document one of the best by themselves. Where that is all, the window is done.
+ *   <li>The first ones are non-essential as long as the sum of their bounds is below the current
+ *       top-k threshold. Where that is all, the window is done.
  *   <li>The lists of the other words are read and scored.
  *   <li>The documents so found are looked up in the lists of the first words, each for as long as
  *       it can still be among the best.
