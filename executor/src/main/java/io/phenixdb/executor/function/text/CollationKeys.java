@@ -1,10 +1,12 @@
 package io.phenixdb.executor.function.text;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
 import com.ibm.icu.util.ULocale;
+import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
@@ -18,9 +20,13 @@ import java.util.function.IntFunction;
 /** Makes values that compare as ICU compares their texts. Confined to one batch. */
 public final class CollationKeys {
   private static final int CACHED_LOCALES = 64;
+  private static final int LONG_TEXT_CHARACTERS = 4096;
+  private static final int CACHED_BYTES = 4 << 20;
   private static final LoadingCache<String, Collator> COLLATORS =
       Caffeine.newBuilder().maximumSize(CACHED_LOCALES).build(CollationKeys::collator);
 
+  private final String locale;
+  private final EvaluationContext context;
   private final Collator collator;
   private final RawCollationKey key = new RawCollationKey();
   private final byte[] keyOfEmptyText;
@@ -30,7 +36,11 @@ public final class CollationKeys {
 
   private byte[] lastKey;
 
-  private CollationKeys(String locale) {
+  private record LongText(String locale, String text) {}
+
+  private CollationKeys(String locale, EvaluationContext context) {
+    this.locale = locale;
+    this.context = context;
     // A frozen collator locks for each call.
     this.collator = COLLATORS.get(locale).cloneAsThawed();
     this.keyOfEmptyText = sortKey("");
@@ -40,7 +50,8 @@ public final class CollationKeys {
   /** The computation of a function. */
   public static RowFunction.Factory of(CollationFunction function) {
     return args -> {
-      IntFunction<CollationKeys> keys = args.meaning(1, CollationKeys::new);
+      IntFunction<CollationKeys> keys =
+          args.meaning(1, locale -> new CollationKeys(locale, args.context()));
       return (row, out) -> {
         boolean deterministic = args.longAt(2, row) != 0;
         if (function == CollationFunction.COLLATION_KEY) {
@@ -74,11 +85,27 @@ public final class CollationKeys {
     return Arrays.copyOf(key.bytes, key.size);
   }
 
+  /** A long constant makes batches small, and its key would be computed again for each. */
+  private byte[] cachedSortKey(String text) {
+    return context
+        .once(LongText.class, CollationKeys::newCache)
+        .get(new LongText(locale, text), _ -> sortKey(text));
+  }
+
+  private static Cache<LongText, byte[]> newCache() {
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        .maximumWeight(CACHED_BYTES)
+        .weigher((LongText entry, byte[] sortKey) ->
+            Math.clamp(2L * entry.text().length() + sortKey.length, 0, Integer.MAX_VALUE))
+        .build();
+  }
+
   /** A deterministic collation breaks ties by the bytes. The empty text must have an empty key. */
   private byte[] value(String text, boolean deterministic) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     if (!text.equals(lastText)) {
-      lastKey = sortKey(text);
+      lastKey = text.length() < LONG_TEXT_CHARACTERS ? sortKey(text) : cachedSortKey(text);
       lastText = text;
     }
     byte[] order = lastKey;
