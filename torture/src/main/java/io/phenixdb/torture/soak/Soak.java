@@ -169,12 +169,11 @@ public final class Soak {
     out.println("plots: " + Files.writeString(folder.resolve("soak.svg"), timeline.svg()));
     tally.counts().forEach((task, count) -> out.printf("%-26s %10d%n", task, count));
     tally.failures().forEach(out::println);
-    List<String> misses = timeline.misses(events.liveBytes(), !options.shards());
-    misses.forEach(miss -> out.println("MISSED: " + miss));
-    out.printf(
-            "%d failures, %d missed goals (seed %d)%n",
-            tally.failed(), misses.size(), options.seed())
+    List<Timeline.Goal> goals = timeline.goals(events.liveBytes(), !options.shards());
+    goals.forEach(goal -> out.println((goal.met() ? "met: " : "MISSED: ") + goal.measured()));
+    long missed = goals.stream().filter(goal -> !goal.met()).count();
+    out.printf("%d failures, %d missed goals (seed %d)%n", tally.failed(), missed, options.seed())
         .flush();
-    return tally.failed() == 0 && misses.isEmpty();
+    return tally.failed() == 0 && missed == 0;
   }
 }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +34,9 @@ final class Timeline {
     }
   }
 
+  /** A goal of the run, with the measured value. */
+  record Goal(boolean met, String measured) {}
+
   private final List<double[]> samples = new ArrayList<>();
 
   /** Adds one value for each measure. */
@@ -54,34 +56,37 @@ final class Timeline {
         .collect(Collectors.joining(", "));
   }
 
-  /** The goals that were missed. */
-  List<String> misses(long liveBytes, boolean oneNode) {
-    List<String> misses = new ArrayList<>();
-    BiConsumer<Boolean, String> require =
-        (holds, miss) -> misses.addAll(holds ? List.of() : List.of(miss));
+  /** Judges the run. */
+  List<Goal> goals(long liveBytes, boolean oneNode) {
     int part = samples.size() / PARTS;
     if (part == 0) {
-      return List.of("the run was too short to judge");
+      return List.of(new Goal(false, "the run was too short to judge"));
     }
     List<double[]> early = samples.subList(part, 2 * part);
     List<double[]> late = samples.subList(samples.size() - part, samples.size());
     double rate =
         of(Measure.TRANSACTIONS_PER_SECOND, late).getAverage()
             / of(Measure.TRANSACTIONS_PER_SECOND, early).getAverage();
-    require.accept(rate >= MIN_RATE, "the rate fell to " + Math.round(100 * rate) + " %");
+    List<Goal> goals = new ArrayList<>();
+    goals.add(
+        new Goal(
+            rate >= MIN_RATE,
+            "the final rate is " + Math.round(100 * rate) + " % of the early one"));
     // The minimum leaves out garbage and passing work.
     for (Measure level : List.of(Measure.HEAP_MIB, Measure.THREADS, Measure.OPEN_FILES)) {
       long from = Math.round(of(level, early).getMin());
       long to = Math.round(of(level, late).getMin());
-      require.accept(to <= MAX_GROWTH * from, level.title() + " grew from " + from + " to " + to);
+      goals.add(
+          new Goal(to <= MAX_GROWTH * from, level.title() + " went from " + from + " to " + to));
     }
     long disk = Math.round(of(Measure.DISK_MIB, samples).getMax());
-    require.accept(
-        disk <= 2 * (liveBytes >> 20),
-        "the disk held " + disk + " MiB for " + (liveBytes >> 20) + " MiB of data");
+    goals.add(
+        new Goal(
+            disk <= 2 * (liveBytes >> 20),
+            "the disk held " + disk + " MiB for " + (liveBytes >> 20) + " MiB of data"));
     long commit = Math.round(of(Measure.LONGEST_COMMIT_MS, samples).getMax());
-    require.accept(!oneNode || commit <= 1_000, "a commit waited " + commit + " ms");
-    return misses;
+    goals.add(new Goal(!oneNode || commit <= 1_000, "the longest commit took " + commit + " ms"));
+    return goals;
   }
 
   String csv() {

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,11 @@ class SoakTest {
           90 + second,
           150 + second);
     }
-    assertEquals(List.of(), steady.misses(100 << 20, true));
-    assertEquals(6, degrading.misses(100 << 20, true).size());
+    assertEquals(Collections.nCopies(6, true), met(steady));
+    assertEquals(Collections.nCopies(6, false), met(degrading));
+  }
+
+  private static List<Boolean> met(Timeline timeline) {
+    return timeline.goals(100 << 20, true).stream().map(Timeline.Goal::met).toList();
   }
 }
