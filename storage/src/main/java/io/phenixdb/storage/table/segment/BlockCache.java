@@ -30,9 +30,12 @@ import org.jspecify.annotations.Nullable;
  * access strategies. Those blocks evict nothing, and become garbage before the collector promotes
  * them.
  *
+ * <p>In a full cache, a block that is decoded for a few rows spends its probation in that ring too.
+ * Random lookups in a large table would otherwise fill the old generation with garbage.
+ *
  * <p>A read touches no lock and no hash table: a segment keeps its blocks in an array ({@link
  * Slots}), and counts their reads in another. A read does not touch the entries of the queues,
- * which lie all over the heap. Only who decodes takes the lock.
+ * which lie all over the heap. Only a thread that has decoded a block takes the lock.
  */
 public final class BlockCache {
   /** After decoding this part of the limit it is asked for again: others may have taken memory. */
@@ -66,7 +69,7 @@ public final class BlockCache {
   private final ArrayDeque<Entry> ring = new ArrayDeque<>();
   private long ringBytes;
 
-  /** Bytes that have left the ring. */
+  /** Bytes of bulk work that have left the ring. */
   private long passedBytes;
 
   private long probationBytes;
@@ -104,6 +107,9 @@ public final class BlockCache {
 
     boolean inMain;
     boolean inRing;
+
+    /** Whether it was decoded by bulk work, which is no sign of further reads. */
+    boolean ofBulkWork;
 
     /** What the cache or the ring had evicted by the time at which this one was. */
     long evictedAt;
@@ -220,18 +226,31 @@ public final class BlockCache {
 
     /** A block, decoded when it is not here. */
     ColumnVector get(int slot, Supplier<ColumnVector> decode) {
+      return get(slot, decode, false);
+    }
+
+    /** The same for a reader that needs only a few of its rows. */
+    ColumnVector getForLookup(int slot, Supplier<ColumnVector> decode) {
+      return get(slot, decode, true);
+    }
+
+    private ColumnVector get(int slot, Supplier<ColumnVector> decode, boolean lookup) {
       ColumnVector column = peek(slot);
       if (column == null) {
         use.misses.increment();
         // Two readers may decode the same block at once: better than one waiting under a lock.
         column = decode.get();
-        put(slot, column);
+        put(slot, column, lookup);
       }
       return column;
     }
 
     /** Keeps a decoded block. */
     void put(int slot, ColumnVector column) {
+      put(slot, column, false);
+    }
+
+    private void put(int slot, ColumnVector column, boolean lookup) {
       Entry entry = new Entry(this, slot, BlockCodec.memoryBytes(column));
       lock.lock();
       try {
@@ -249,21 +268,7 @@ public final class BlockCache {
         }
         Entry before = entries[slot];
         enter(entry, column, 0);
-        // A block that is soon read again is no part of a scan.
-        boolean reread =
-            before != null
-                && before.inRing
-                && passedBytes - before.evictedAt < limit / PROBATION_SHARE;
-        if (BulkWork.bypassesCache() && !reread) {
-          entry.inRing = true;
-          ring.add(entry);
-          ringBytes += entry.bytes;
-        } else if (before != null && !before.inRing && evictedBytes - before.evictedAt < limit) {
-          enterMain(entry);
-        } else {
-          probation.add(entry);
-          probationBytes += entry.bytes;
-        }
+        enqueue(entry, before, lookup);
         evict();
       } finally {
         lock.unlock();
@@ -368,6 +373,32 @@ public final class BlockCache {
     entry.removeColumn();
   }
 
+  /** Chooses the queue of a block, given its ghost if it was evicted before. Under the lock. */
+  private void enqueue(Entry entry, @Nullable Entry ghost, boolean lookup) {
+    // A block that is soon read again is no part of a scan.
+    boolean reread =
+        ghost != null
+            && ghost.ofBulkWork
+            && passedBytes - ghost.evictedAt < limit / PROBATION_SHARE;
+    if (BulkWork.bypassesCache() && !reread) {
+      entry.ofBulkWork = true;
+      enterRing(entry);
+    } else if (ghost != null && !ghost.ofBulkWork && evictedBytes - ghost.evictedAt < limit) {
+      enterMain(entry);
+    } else if (lookup && full && !reread && entry.bytes <= limit / RING_SHARE) {
+      enterRing(entry);
+    } else {
+      probation.add(entry);
+      probationBytes += entry.bytes;
+    }
+  }
+
+  private void enterRing(Entry entry) {
+    entry.inRing = true;
+    ring.add(entry);
+    ringBytes += entry.bytes;
+  }
+
   private void enterMain(Entry entry) {
     entry.inMain = true;
     main.add(entry);
@@ -377,11 +408,7 @@ public final class BlockCache {
   /** Evicts until the limit holds. Under the lock. */
   private void evict() {
     while (ringBytes > limit / RING_SHARE) {
-      Entry entry = ring.remove();
-      ringBytes -= entry.bytes;
-      passedBytes += entry.bytes;
-      entry.evictedAt = passedBytes;
-      entry.removeColumn();
+      evictFromRing();
     }
     full = probationBytes + mainBytes > limit - limit / LIMIT_SHARE;
     while (probationBytes + mainBytes + ringBytes > limit) {
@@ -393,9 +420,26 @@ public final class BlockCache {
     }
   }
 
+  private void evictFromRing() {
+    Entry entry = ring.remove();
+    ringBytes -= entry.bytes;
+    entry.inRing = false;
+    if (entry.ofBulkWork) {
+      passedBytes += entry.bytes;
+      entry.evictedAt = passedBytes;
+      entry.removeColumn();
+    } else {
+      endProbation(entry);
+    }
+  }
+
   private void evictFromProbation() {
     Entry entry = probation.remove();
     probationBytes -= entry.bytes;
+    endProbation(entry);
+  }
+
+  private void endProbation(Entry entry) {
     if (entry.reads() > 1) {
       entry.setReads(0);
       enterMain(entry);

@@ -394,8 +394,15 @@ public final class Segment {
     ColumnVector column =
         singly
             ? reader.decode(block, position, rows, count)
-            : columnAt(block, position).gather(rows, count);
+            : columnFor(block, position, count).gather(rows, count);
     return column.type().equals(type) ? column : as(column, type);
+  }
+
+  /** A COLD block is decoded even for one row, which says little about further reads. */
+  private ColumnVector columnFor(int block, int position, int wantedRows) {
+    return tier == Tier.COLD && wantedRows <= blockRows(block) / FEW_ROWS_SHARE
+        ? cached.getForLookup(slot(block, position), () -> reader.decode(block, position))
+        : columnAt(block, position);
   }
 
   /** Decoding such a block takes milliseconds, and would evict many others from the cache. */

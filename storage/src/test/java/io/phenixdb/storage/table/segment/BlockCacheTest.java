@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.codec.BlockCodec;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.runtime.schedule.Pacer;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,33 @@ class BlockCacheTest {
     assertEquals(50, lookups.held().length);
     scanned.release();
     assertEquals(50 * BLOCK_BYTES, cache.usedBytes());
+  }
+
+  @Test
+  void aFullCacheKeepsOnlyTheBlocksThatLookupsReadAgain() {
+    BlockCache cache = new BlockCache(1_280 * BLOCK_BYTES);
+    BlockCache.Slots early = cache.slots(1, 1_270);
+    BlockCache.Slots once = cache.slots(2, 2_000);
+    BlockCache.Slots recurring = cache.slots(3, 300);
+    BlockCache.Slots burst = cache.slots(4, 1);
+    for (int slot = 0; slot < 1_270; slot++) {
+      early.getForLookup(slot, BlockCacheTest::decode);
+    }
+    assertEquals(1_270, early.held().length);
+
+    for (int read = 0; read < 3; read++) {
+      burst.getForLookup(0, BlockCacheTest::decode);
+    }
+    for (int step = 0; step < 2_000; step++) {
+      once.getForLookup(step, BlockCacheTest::decode);
+      recurring.getForLookup(step % 300, BlockCacheTest::decode);
+    }
+
+    assertEquals(10, once.held().length);
+    assertEquals(300, recurring.held().length);
+    assertTrue(burst.holds(0));
+    List.of(early, once, recurring, burst).forEach(BlockCache.Slots::release);
+    assertEquals(0, cache.usedBytes());
   }
 
   @Test
