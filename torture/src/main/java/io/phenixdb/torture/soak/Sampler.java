@@ -52,6 +52,7 @@ final class Sampler {
       }
     }
     timeline.add(
+        elapsedNanos / 1e9,
         latencies.size() * 1e9 / elapsedNanos,
         (latencies.isEmpty() ? elapsedNanos : latencies.get(latencies.size() * 99 / 100)) / 1e6,
         commitNanos.getThenReset() / 1e6,

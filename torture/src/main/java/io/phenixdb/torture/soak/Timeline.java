@@ -6,12 +6,11 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The per-second measurements of a soak test, and their evaluation. Confined to one thread. */
 final class Timeline {
-  /** A run is judged by its second and its last ninth: ten minutes each of ninety. */
-  private static final int PARTS = 9;
+  /** The second and the last window of a run are compared. A short run has three windows. */
+  private static final double WINDOW_SECONDS = 600;
 
   private static final double MIN_RATE = 0.9;
   private static final double MAX_GROWTH = 1.25;
@@ -37,41 +36,66 @@ final class Timeline {
   /** A goal of the run, with the measured value. */
   record Goal(boolean met, String measured) {}
 
-  private final List<double[]> samples = new ArrayList<>();
+  /** The values of an interval, whose times count from the start of the run. */
+  private record Sample(double fromSeconds, double toSeconds, double[] values) {
+    double get(Measure measure) {
+      return values[measure.ordinal()];
+    }
 
-  /** Adds one value for each measure. */
-  void add(double... sample) {
-    samples.add(sample);
+    double seconds() {
+      return toSeconds - fromSeconds;
+    }
   }
 
-  private static DoubleSummaryStatistics of(Measure measure, List<double[]> some) {
-    return some.stream().mapToDouble(sample -> sample[measure.ordinal()]).summaryStatistics();
+  private final List<Sample> samples = new ArrayList<>();
+
+  /** Adds the next interval, with one value for each measure. */
+  void add(double seconds, double... values) {
+    samples.add(new Sample(lengthSeconds(), lengthSeconds() + seconds, values));
+  }
+
+  private double lengthSeconds() {
+    return samples.isEmpty() ? 0 : samples.getLast().toSeconds();
+  }
+
+  private List<Sample> between(double fromSeconds, double toSeconds) {
+    return samples.stream()
+        .filter(sample -> sample.toSeconds() > fromSeconds && sample.toSeconds() <= toSeconds)
+        .toList();
+  }
+
+  private static DoubleSummaryStatistics of(Measure measure, List<Sample> some) {
+    return some.stream().mapToDouble(sample -> sample.get(measure)).summaryStatistics();
+  }
+
+  /** Weighted by time, because a slow server is sampled less often. */
+  private static double mean(Measure measure, List<Sample> some) {
+    return some.stream().mapToDouble(sample -> sample.get(measure) * sample.seconds()).sum()
+        / some.stream().mapToDouble(Sample::seconds).sum();
   }
 
   /** The means of the last samples, in one line. */
   String recent(int count) {
-    List<double[]> last = samples.subList(samples.size() - count, samples.size());
+    List<Sample> last = samples.subList(samples.size() - count, samples.size());
     return Arrays.stream(Measure.values())
-        .map(measure -> measure.title() + " " + Math.round(of(measure, last).getAverage()))
+        .map(measure -> measure.title() + " " + Math.round(mean(measure, last)))
         .collect(Collectors.joining(", "));
   }
 
   /** Judges the run. */
   List<Goal> goals(long liveBytes, boolean oneNode) {
-    int part = samples.size() / PARTS;
-    if (part == 0) {
+    double window = Math.min(WINDOW_SECONDS, lengthSeconds() / 3);
+    List<Sample> early = between(window, 2 * window);
+    List<Sample> late = between(lengthSeconds() - window, lengthSeconds());
+    if (early.isEmpty()) {
       return List.of(new Goal(false, "the run was too short to judge"));
     }
-    List<double[]> early = samples.subList(part, 2 * part);
-    List<double[]> late = samples.subList(samples.size() - part, samples.size());
     double rate =
-        of(Measure.TRANSACTIONS_PER_SECOND, late).getAverage()
-            / of(Measure.TRANSACTIONS_PER_SECOND, early).getAverage();
+        mean(Measure.TRANSACTIONS_PER_SECOND, late) / mean(Measure.TRANSACTIONS_PER_SECOND, early);
     List<Goal> goals = new ArrayList<>();
     goals.add(
         new Goal(
-            rate >= MIN_RATE,
-            "the final rate is " + Math.round(100 * rate) + " % of the early one"));
+            rate >= MIN_RATE, "the final rate is " + (int) (100 * rate) + " % of the early one"));
     // The minimum leaves out garbage and passing work.
     for (Measure level : List.of(Measure.HEAP_MIB, Measure.THREADS, Measure.OPEN_FILES)) {
       long from = Math.round(of(level, early).getMin());
@@ -90,14 +114,14 @@ final class Timeline {
   }
 
   String csv() {
-    return Stream.concat(
-            Stream.of(Arrays.stream(Measure.values()).map(Measure::title)),
-            samples.stream()
-                .map(sample ->
-                    Arrays.stream(sample)
-                        .mapToObj(value -> String.format(Locale.ROOT, "%.1f", value))))
-        .map(fields -> fields.collect(Collectors.joining(",", "", "\n")))
-        .collect(Collectors.joining());
+    StringBuilder csv = new StringBuilder("seconds");
+    Arrays.stream(Measure.values()).forEach(measure -> csv.append(',').append(measure.title()));
+    for (Sample sample : samples) {
+      csv.append(String.format(Locale.ROOT, "\n%.1f", sample.toSeconds()));
+      Arrays.stream(sample.values())
+          .forEach(value -> csv.append(String.format(Locale.ROOT, ",%.1f", value)));
+    }
+    return csv.append('\n').toString();
   }
 
   /** One plot for each measure, from zero to its maximum. */
@@ -110,11 +134,11 @@ final class Timeline {
       svg.append(
           "<text y='%d'>%s, 0 to %d</text><polyline fill='none' stroke='steelblue' points='"
               .formatted(bottom - PLOT_HEIGHT - 5, measure.title(), Math.round(max)));
-      for (int i = 0; i < samples.size(); i++) {
+      for (Sample sample : samples) {
         svg.append(
-            i * PLOT_WIDTH / samples.size()
+            Math.round(sample.toSeconds() / lengthSeconds() * PLOT_WIDTH)
                 + ","
-                + Math.round(bottom - samples.get(i)[measure.ordinal()] / max * PLOT_HEIGHT)
+                + Math.round(bottom - sample.get(measure) / max * PLOT_HEIGHT)
                 + " ");
       }
       svg.append("'/>\n");

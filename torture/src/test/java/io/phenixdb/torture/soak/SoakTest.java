@@ -32,19 +32,32 @@ class SoakTest {
   void aSteadyRunMeetsAllGoalsAndADegradingOneNone() {
     Timeline steady = new Timeline();
     Timeline degrading = new Timeline();
-    for (int second = 0; second < 90; second++) {
-      steady.add(1_000, 5, 50, 300 + second % 5 * 100, 40, 90, 150);
+    for (int minute = 0; minute < 90; minute++) {
+      steady.add(60, 1_000, 5, 50, 300 + minute % 5 * 100, 40, 90, 150);
       degrading.add(
-          1_000 - 2 * second,
+          60,
+          1_000 - 2 * minute,
           5,
-          20 * second,
-          300 + 2 * second,
-          40 + second,
-          90 + second,
-          150 + second);
+          20 * minute,
+          300 + 2 * minute,
+          40 + minute,
+          90 + minute,
+          150 + minute);
     }
     assertEquals(Collections.nCopies(6, true), met(steady));
     assertEquals(Collections.nCopies(6, false), met(degrading));
+  }
+
+  @Test
+  void neitherTheWarmUpNorRareSamplesHideASlowdown() {
+    Timeline run = new Timeline();
+    for (int minute = 0; minute < 28; minute++) {
+      run.add(60, minute < 10 ? 100 : 1_000, 5, 50, 300, 40, 90, 150);
+    }
+    run.add(120, 250, 5, 50, 300, 40, 90, 150);
+    assertEquals(
+        new Timeline.Goal(false, "the final rate is 85 % of the early one"),
+        run.goals(100 << 20, true).getFirst());
   }
 
   private static List<Boolean> met(Timeline timeline) {
