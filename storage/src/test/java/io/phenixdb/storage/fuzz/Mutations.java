@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,9 +18,6 @@ import java.util.function.Consumer;
 public final class Mutations {
   private static final Set<SqlState> EXPECTED =
       EnumSet.of(SqlState.DATA_CORRUPTED, SqlState.FEATURE_NOT_SUPPORTED);
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-
-  /** CPU time in user mode, which does not grow with the load on the machine. */
   private static final long MOST_MILLIS = 10_000;
 
   private final List<byte[]> seeds;
@@ -38,7 +33,7 @@ public final class Mutations {
   public void feed(int inputs, Consumer<byte[]> reader) {
     for (int i = 0; i < inputs; i++) {
       byte[] input = next();
-      long start = THREADS.getCurrentThreadUserTime();
+      long start = System.nanoTime();
       try {
         reader.accept(input);
       } catch (DatabaseException e) {
@@ -48,7 +43,7 @@ public final class Mutations {
       } catch (RuntimeException | Error e) {
         fail("input " + i + " gives " + e + ": " + Arrays.toString(input), e);
       }
-      if ((THREADS.getCurrentThreadUserTime() - start) / 1_000_000 > MOST_MILLIS) {
+      if ((System.nanoTime() - start) / 1_000_000 > MOST_MILLIS) {
         fail("input " + i + " takes for ever: " + Arrays.toString(input));
       }
     }
