@@ -73,7 +73,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The suites that there are. */
+/** The registry of benchmark suites. */
 public final class BenchmarkSuites {
   private BenchmarkSuites() {}
 

@@ -95,7 +95,7 @@ final class Failover {
       return source.membership().options().electionMillis();
     }
 
-    /** For how long the leader may go on sending nothing. */
+    /** The remaining time for which the leader may stay silent. */
     long patienceMillis() {
       return electionMillis()
           - division

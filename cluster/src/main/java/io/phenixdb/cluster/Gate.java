@@ -38,7 +38,7 @@ final class Gate implements ServerInterceptor {
   /**
    * Lets the requests of a group through from now on.
    *
-   * @param listener is told of each notice, and with which entry the leader's log begins
+   * @param listener receives each notice, with the first entry of the leader's log
    * @param isUnsyncedFrom whether the log has an entry, at or after an index, that is not on disk
    *     yet
    */

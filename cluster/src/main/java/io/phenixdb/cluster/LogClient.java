@@ -256,7 +256,7 @@ final class LogClient {
     }
   }
 
-  /** Lets another node lead, or whoever is elected. */
+  /** Transfers the leadership to a given node, or to the winner of an election. */
   CompletableFuture<RaftClientReply> handOver(@Nullable RaftPeerId to, int timeoutMillis)
       throws IOException {
     return server

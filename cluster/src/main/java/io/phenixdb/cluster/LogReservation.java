@@ -44,7 +44,7 @@ final class LogReservation implements AutoCloseable {
     }
   }
 
-  /** Who does not answer is asked again, and whoever has come to the cluster too. */
+  /** Repeats the request to nodes that did not answer, and to new members. */
   private void ask(long from) {
     Set<Node> known = new HashSet<>(others);
     for (Node node : others) {
@@ -59,7 +59,7 @@ final class LogReservation implements AutoCloseable {
     others = known;
   }
 
-  /** This node follows: the others may let go of what they kept for it. */
+  /** This node has caught up, so the others may discard the entries that they kept for it. */
   void release() {
     needless = true;
     ended.countDown();

@@ -50,8 +50,8 @@ record Membership(
   }
 
   /**
-   * The nodes as the log says, or as others said when the database was copied from them: the entry
-   * may lie before the copy.
+   * The nodes according to the log, or to the source of the database copy if the entry precedes
+   * that copy.
    */
   NodeList nodes(RaftConfiguration log) {
     long since = copied == null ? -1 : copied.getIndex();

@@ -124,7 +124,7 @@ final class NodeListChange {
     }
   }
 
-  /** The others of the new list that answer, at least so many that it has a majority. */
+  /** The other nodes of the new list that answer, which are enough for a majority. */
   private List<Node> answering() {
     List<Node> answering = new ArrayList<>();
     List<String> silent = new ArrayList<>();

@@ -229,8 +229,9 @@ final class NodeService {
   }
 
   /**
-   * Who runs the callbacks of a call; null for gRPC's pool. The receivers of {@link #SERVICE} never
-   * wait, so the network thread calls them, which saves a context switch for each message.
+   * The executor for the callbacks of a call; null for gRPC's pool. The receivers of {@link
+   * #SERVICE} never wait, so the network thread calls them, which saves a context switch for each
+   * message.
    */
   static @Nullable Executor executorOf(MethodDescriptor<?, ?> method) {
     return method.getFullMethodName().equals(SERVICE.getFullMethodName()) ? Runnable::run : null;

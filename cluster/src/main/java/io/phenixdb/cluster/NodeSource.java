@@ -15,7 +15,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * @param inUse which entries the others need
  * @param database gives backups and files
  * @param left whether the node has been removed
- * @param leave called when another node says so
+ * @param leave called at another node's request
  */
 record NodeSource(
     Membership membership,
@@ -55,7 +55,7 @@ record NodeSource(
    * Up to which entry the database has everything, with everything that any node has acknowledged.
    * A copy that lacked some of it would let a node lead that lacks it, too.
    *
-   * @throws IOException while nobody leads, unless the cluster has only just begun
+   * @throws IOException while there is no leader, unless the cluster has only just begun
    */
   TermIndex position() throws IOException {
     RaftServer.Division division = log.division();

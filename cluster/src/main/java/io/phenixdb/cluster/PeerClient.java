@@ -77,7 +77,7 @@ final class PeerClient implements AutoCloseable {
     return new NodeService.Request(shard, text).toBytes();
   }
 
-  /** Sends an encoded {@link ShardRequest}. Cancelling the future gives up the call. */
+  /** Sends an encoded {@link ShardRequest}. Cancelling the future cancels the call. */
   CompletableFuture<byte[]> send(byte[] request, Duration timeout) {
     return send(NodeService.SHARDS, request, timeout);
   }

@@ -276,7 +276,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     return node.id().equals(self());
   }
 
-  /** Whether a replica was dropped while it did not run: nobody would ever tell it. */
+  /** Whether a replica was dropped while it was down, of which it would never be notified. */
   private boolean isForgotten(NodeList known) {
     boolean forgotten = false;
     for (Node node : known.nodes()) {
@@ -383,7 +383,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     });
   }
 
-  /** Asks until somebody leads, or the caller has had enough of waiting. */
+  /** Retries until there is a leader, or the caller stops waiting. */
   @Override
   public CompletableFuture<?> catchUp() {
     return log().catchUp();

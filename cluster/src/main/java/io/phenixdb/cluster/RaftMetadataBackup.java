@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * nodes. When it cannot write one, as on a full disk, it puts an empty file in its place, and would
  * never start again.
  *
- * <p>A copy may be a moment old. For the list that does no harm: what is newer is in the log. The
- * node may have voted since, and must not vote twice in a term. It therefore skips to a much later
- * term, which costs one election. Confined to one thread at a time.
+ * <p>A copy may be a moment old. That is harmless for the list, because newer versions are in the
+ * log. The node may have voted since, and must not vote twice in a term. It therefore skips to a
+ * much later term, which costs one election. Confined to one thread at a time.
  */
 final class RaftMetadataBackup {
   static final String VOTE = "raft-meta";

@@ -247,7 +247,7 @@ final class RaftStateMachine extends BaseStateMachine {
     return CompletableFuture.failedFuture(refusal);
   }
 
-  /** Ratis stores nothing after that, but would go on leading. */
+  /** Ratis stores nothing after that, but would continue leading. */
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
     IOException reason = new IOException(NodeServer.rootOf(cause).getMessage(), cause);

@@ -34,7 +34,7 @@ final class Recovery implements NodeRecovery {
 
   private static final long ROOM_PAUSE_MILLIS = 1_000;
 
-  /** Damage for which nobody had a copy does not take the node out of its cluster again at once. */
+  /** Delays the next recovery after damage for which no node had a copy. */
   private static final long COPY_PAUSE_NANOS = 60_000_000_000L;
 
   private final ReplicaSite site;
@@ -49,7 +49,7 @@ final class Recovery implements NodeRecovery {
     /** The nodes, as last known. */
     NodeList knownNodes();
 
-    /** Throws when it does not work any more, though nobody has said so. */
+    /** Throws if it has failed without reporting the failure. */
     void examine() throws IOException;
   }
 
@@ -99,7 +99,7 @@ final class Recovery implements NodeRecovery {
     past.openings.set(0);
   }
 
-  /** The others have let go of entries that this node lacks. */
+  /** The others have discarded entries that this node lacks. */
   void tooFarBehind(long firstIndex) {
     copyAnew(
         "it was away for longer than the others keep their log, which begins with entry "

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries out a {@link Step} through the leader of its shard, and tells all nodes the outcome. Each
- * attempt starts from the group's current members, so a step goes on under a new leader.
+ * attempt starts from the group's current members, so a step continues under a new leader.
  * Thread-safe.
  */
 final class ShardMover {

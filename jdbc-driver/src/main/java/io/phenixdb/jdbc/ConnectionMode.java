@@ -93,8 +93,8 @@ record ConnectionMode(
   }
 
   /**
-   * The error of a batch of so many statements. Under PostgreSQL's rules it undoes those before it
-   * too, and its counts say so.
+   * The error of a batch of this many statements. Under PostgreSQL's rules it undoes those before
+   * it too, and its counts say so.
    */
   BatchUpdateException batchFailure(BatchUpdateException failure, int statements) {
     if (!isPostgres()) {

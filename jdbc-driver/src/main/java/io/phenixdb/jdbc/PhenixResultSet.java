@@ -59,7 +59,7 @@ class PhenixResultSet extends ReadingResultSet {
     int maxFieldBytes();
   }
 
-  /** A result set before its first row; a null owner is told nothing. */
+  /** A result set before its first row; a null owner gets no callbacks. */
   PhenixResultSet(
       PhenixConnection connection,
       @Nullable ResultOwner owner,

@@ -7,7 +7,7 @@ import java.util.Properties;
 
 /**
  * Name and version that {@code DatabaseMetaData} gives the database. Programs that choose scripts
- * and dialects by them take PostgreSQL's when they are told that name.
+ * and dialects by them take PostgreSQL's when that name is reported.
  *
  * @param version as text, with the real one in it
  */

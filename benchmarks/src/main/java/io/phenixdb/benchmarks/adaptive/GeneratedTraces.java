@@ -45,7 +45,7 @@ final class GeneratedTraces {
     return (int) (ROWS * Math.pow(random.nextDouble(), 6));
   }
 
-  /** Where a row lies in the table; another place in each phase. */
+  /** The position of a row in the table, which differs in each phase. */
   private static int spread(int rank, int phase) {
     return (int) ((rank * STRIDE + phase * 101_117L) % ROWS);
   }

@@ -6,7 +6,7 @@ package io.phenixdb.benchmarks.adaptive;
  * @param misses lookups whose block was not in memory
  * @param meanMicros CPU time of a lookup, which other programs disturb less than the clock's
  * @param p99Micros what 99 % of the lookups did not exceed
- * @param writtenBytes size of the segments that were written anew
+ * @param writtenBytes size of the segments that were rewritten
  * @param placementMicros CPU time that went into placing rows, for each lookup
  */
 record Replay(

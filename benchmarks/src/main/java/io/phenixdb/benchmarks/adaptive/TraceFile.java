@@ -86,8 +86,8 @@ record TraceFile(Path path) {
   }
 
   /**
-   * Whether keys have eight bytes: then the upper halves of small numbers are all zero. Those of
-   * large ones, which are hashes, are told by the name of the only known source.
+   * Whether keys have eight bytes, in which case the upper halves of small numbers are all zero.
+   * Hashed keys are recognized by the name of their only known source.
    */
   private boolean isLong(ByteBuffer keys) {
     if (keys.capacity() % Long.BYTES != 0 || fileName().startsWith("scarab")) {

@@ -25,7 +25,7 @@ public final class SocialNetwork {
   private final int posts;
   private final int comments;
 
-  /** A network of so many persons. */
+  /** A network of this many persons. */
   public SocialNetwork(int persons) {
     this.persons = persons;
     this.posts = 6 * persons;
@@ -104,7 +104,7 @@ public final class SocialNetwork {
     }
   }
 
-  /** Different pairs, the smaller number first where both are persons; nobody knows himself. */
+  /** Different pairs, the smaller number first where both are persons; there are no self-loops. */
   private static void pairs(
       Path folder, String table, String header, int from, int to, int each, SplittableRandom random)
       throws IOException {

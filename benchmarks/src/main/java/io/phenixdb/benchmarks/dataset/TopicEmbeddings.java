@@ -22,7 +22,7 @@ public final class TopicEmbeddings {
   private final float[][] topics = new float[TOPICS][];
   private final float[][] axes = new float[LATENT][];
 
-  /** The set with so many components in a vector. */
+  /** The set with this many components in a vector. */
   public TopicEmbeddings(int dimension) {
     this.dimension = dimension;
     Random random = new Random(42);

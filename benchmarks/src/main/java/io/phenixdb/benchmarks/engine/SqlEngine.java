@@ -12,7 +12,7 @@ import java.util.List;
  * @param name as tables show it
  * @param url for the driver
  * @param settings statements that each new connection runs
- * @param ending what gives up a database that its last connection leaves behind
+ * @param ending shuts down a database that stays open after its last connection
  */
 public record SqlEngine(String name, String url, List<String> settings, Ending ending) {
   public SqlEngine {

@@ -85,7 +85,7 @@ final class SeriesTrial implements AutoCloseable {
   }
 
   /**
-   * The last weeks that have a week before them, each forecast by the hour from what lay before.
+   * The last weeks that have a week before them, each forecast by the hour from the earlier data.
    */
   List<Week> weeks() throws SQLException {
     LocalDateTime first = series.readings().getFirst().time();

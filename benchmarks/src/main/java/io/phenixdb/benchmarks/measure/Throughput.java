@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
  */
 public record Throughput(Summary perSecond, Summary cpuMicros) {
 
-  /** How many operations a thread does between two looks at the clock. */
+  /** The operations of a thread between two reads of the clock. */
   private static final int CLOCK_STRIDE = 8;
 
   private static final int MOST_WARM_UPS = 5;
@@ -48,7 +48,9 @@ public record Throughput(Summary perSecond, Summary cpuMicros) {
     }
   }
 
-  /** Goes on while this JVM still compiles, which takes several times as long on a slow machine. */
+  /**
+   * Continues while this JVM still compiles, which takes several times as long on a slow machine.
+   */
   private static void warmUp(
       ExecutorService threads, List<? extends Operation> operations, long millis) throws Exception {
     CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();

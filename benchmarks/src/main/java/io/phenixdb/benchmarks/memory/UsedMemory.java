@@ -13,7 +13,7 @@ public record UsedMemory(long heapBytes, long bufferBytes) {
   private static final int MAX_COLLECTIONS = 10;
   private static final long STABLE_BYTES = 64 << 10;
 
-  /** Collects until two collections agree, and reads. Buffers are let go of after the heap. */
+  /** Collects until two collections agree, and reads. Buffers are freed after the heap. */
   public static UsedMemory now() {
     UsedMemory before = collect();
     UsedMemory after = collect();

@@ -68,7 +68,7 @@ final class OltpSystems {
     return measurements;
   }
 
-  /** H2 gives up a lock after a second by default. */
+  /** H2's default lock timeout is one second. */
   private static SqlEngine waitingForLocks(SqlEngine engine) {
     return engine.url().startsWith("jdbc:h2:")
         ? new SqlEngine(engine.name(), engine.url() + ";LOCK_TIMEOUT=60000", engine.settings())

@@ -31,7 +31,7 @@ record Comparison(Map<String, Double> kept, Map<String, Double> now, int trials)
    * Runs a trial, and further ones while a path has lost in all so far: noise does not come again,
    * a loss does.
    *
-   * @param progress is told the suspects
+   * @param progress receives the suspects
    */
   static Comparison of(Map<String, Double> kept, Trial trial, Consumer<String> progress)
       throws IOException {

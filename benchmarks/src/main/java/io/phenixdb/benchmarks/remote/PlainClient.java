@@ -90,7 +90,7 @@ final class PlainClient implements AutoCloseable {
     }
   }
 
-  /** Waits until so many bytes stand behind the position. */
+  /** Waits until this many unread bytes are buffered. */
   private void require(int count) throws IOException {
     if (limit - position >= count) {
       return;

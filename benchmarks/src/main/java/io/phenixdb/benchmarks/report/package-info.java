@@ -1,4 +1,4 @@
-/** What is told about a run: the table, the JSON file, the machine. */
+/** The report of a run: the table, the JSON file and the machine. */
 @NullMarked
 package io.phenixdb.benchmarks.report;
 

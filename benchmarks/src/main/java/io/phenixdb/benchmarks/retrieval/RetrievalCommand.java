@@ -52,7 +52,7 @@ public final class RetrievalCommand implements Callable<Integer> {
   private static final double TARGET_RECALL = 0.95;
   private static final List<Integer> SEARCH_WIDTHS = List.of(20, 40, 60, 100, 200, 400, 1_000);
 
-  /** The writer commits so many rows every so many milliseconds. */
+  /** The rows of each commit of the writer, and the milliseconds between its commits. */
   private static final int WRITTEN_ROWS = 50;
 
   @Spec private CommandSpec spec = CommandSpec.create();

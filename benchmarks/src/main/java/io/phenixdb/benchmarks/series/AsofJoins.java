@@ -57,7 +57,7 @@ final class AsofJoins {
         .formatted(table, KEYS, filter);
   }
 
-  /** Prints a line a join, with so many rows on each side. */
+  /** Prints a line a join, with this many rows on each side. */
   static void print(int rows, PrintWriter out) throws SQLException {
     try (Connection own = SqlEngines.inMemory("asof", false).getFirst().connect();
         Connection peer =

@@ -22,7 +22,7 @@ final class LargeTableRun {
   static final String SELECTED = "selected rows a second: ";
   static final String SCANNED = "scanned rows a second: ";
 
-  /** A commit holds so many rows; H2 keeps more of one transaction in memory than it has. */
+  /** A commit holds this many rows; H2 keeps more of one transaction in memory than it has. */
   private static final int COMMIT_ROWS = 100_000;
 
   private LargeTableRun() {}

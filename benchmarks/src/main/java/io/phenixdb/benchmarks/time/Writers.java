@@ -20,7 +20,7 @@ final class Writers {
   static final int CONNECTIONS = 8;
   static final int BATCH_ROWS = 100;
 
-  /** One of so many rows comes late, by up to {@link #LATE_ROWS}. */
+  /** One of this many rows comes late, by up to {@link #LATE_ROWS}. */
   private static final int ROWS_A_LATE_ONE = 100;
 
   private static final long LATE_ROWS = 1_000_000;
@@ -28,7 +28,7 @@ final class Writers {
   private final SqlEngine engine;
   private final AtomicLong nextRow;
 
-  /** Writers that go on behind some rows. */
+  /** Writers that append after some existing rows. */
   Writers(SqlEngine engine, long rows) {
     this.engine = engine;
     this.nextRow = new AtomicLong(rows);

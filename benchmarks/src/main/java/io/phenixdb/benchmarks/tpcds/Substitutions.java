@@ -25,7 +25,7 @@ final class Substitutions {
   /** The set of weights that the distribution of cities calls {@code large}. */
   private static final int LARGE_CITIES = 5;
 
-  /** A list repeats a value after so many draws, since a small scale may have too few values. */
+  /** A list repeats a value after this many draws, since a small scale may have too few values. */
   private static final int MAX_DRAWS = 100;
 
   private final Map<String, Term> definitions = new HashMap<>();

@@ -111,7 +111,7 @@ public final class YcsbBenchmark implements Benchmark {
     return measurements;
   }
 
-  /** Clients that meet take ways that one alone does not, which are compiled anew afterwards. */
+  /** Concurrent clients take code paths that a single one does not, which causes recompilation. */
   private static void warmUp(List<Client> clients) throws Exception {
     warmUp(clients.getFirst());
     for (Workload workload : Workload.values()) {

@@ -1,5 +1,5 @@
 /**
- * Decides where the replicas and leaders of shards lie. A {@link
+ * Decides the placement of the replicas and leaders of shards. A {@link
  * io.phenixdb.cluster.balance.ClusterState} and the time enter, and a {@link
  * io.phenixdb.cluster.balance.Step} leaves. Nothing here uses the network, a clock or Ratis.
  *

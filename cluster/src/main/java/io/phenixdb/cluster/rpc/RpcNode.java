@@ -26,7 +26,7 @@ public final class RpcNode implements NodeCalls {
   private final Set<Link> links = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** A node that answers nobody until it {@link #listen}s. */
+  /** A node that answers no request until it {@link #listen}s. */
   public RpcNode(ShardNodes nodes, Protocol protocol, MessageClock clock, Executor threads) {
     this.nodes = nodes;
     this.protocol = protocol;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class Replicator implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Replicator.class);
 
-  /** A stream that has ended is opened again within so many heartbeats. */
+  /** A stream that has ended is opened again within this many heartbeats. */
   private static final int RETRY_BEATS = 4;
 
   private final Dialer dialer;

@@ -168,7 +168,7 @@ final class DefinitionCommands {
             });
   }
 
-  /** Notes of a mirror whether whoever asks for it knows that the database is encrypted. */
+  /** Records whether the user who requests a mirror knows that the database is encrypted. */
   private CatalogChange asked(CatalogChange change) {
     return switch (change) {
       case CatalogChange.CreateTier create when mirrors.ofEncrypted() ->

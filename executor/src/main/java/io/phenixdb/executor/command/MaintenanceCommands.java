@@ -48,7 +48,7 @@ final class MaintenanceCommands {
     this.mirrors = mirrors;
   }
 
-  /** Where a row lies is no matter of transactions: the move stands even after a rollback. */
+  /** Tier moves are not transactional: a rollback does not undo them. */
   Outcome setTier(Command.SetTier move, @Nullable Object[] parameters, CommandContext context) {
     long moved = 0;
     List<String> warnings = new ArrayList<>();
@@ -197,7 +197,7 @@ final class MaintenanceCommands {
     return new Outcome(-1, ResultRows.ofText(CHECK_COLUMNS.size(), rows), List.of(verified));
   }
 
-  /** Has columns sampled anew; row counts are kept by storage at every commit. */
+  /** Resamples columns. Storage updates the row counts at every commit. */
   Outcome analyze(Command.Analyze analyze) {
     if (analyze.tables().isEmpty()) {
       statistics.renew(null);

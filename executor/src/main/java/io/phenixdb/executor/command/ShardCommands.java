@@ -103,7 +103,8 @@ public final class ShardCommands {
   }
 
   /**
-   * The change is committed: a time-out or a cancellation ends the wait, and the rows go on moving.
+   * The change is committed: a time-out or a cancellation ends the wait, and the rows continue
+   * moving.
    */
   private static void awaitRows(CommandContext context) {
     StatementActivity activity = context.activity();

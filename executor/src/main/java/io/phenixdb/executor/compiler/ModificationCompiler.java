@@ -142,7 +142,7 @@ final class ModificationCompiler {
 
   /**
    * Whether a plan only passes on the rows of a scan, each once, or the one row of a key: they can
-   * be changed while it goes on, for a scan does not see what came after its start.
+   * be changed while it continues, for a scan does not see what came after its start.
    */
   private static boolean readsOnce(PhysicalPlan plan) {
     return SubqueryPlans.of(plan).isEmpty()

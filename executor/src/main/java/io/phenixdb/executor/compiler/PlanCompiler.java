@@ -79,7 +79,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles physical plans to operators: the one implementation of {@link PlanRunner}. */
 public final class PlanCompiler implements PlanRunner {
-  /** The branches of a UNION ALL may hold hash tables of so many rows at the same time. */
+  /** The branches of a UNION ALL may hold hash tables of this many rows at the same time. */
   private static final double SMALL_BUILD_ROWS = 20_000;
 
   private final ExpressionCompiler expressions = new ExpressionCompiler(this::subquery);

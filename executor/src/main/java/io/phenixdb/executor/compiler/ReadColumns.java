@@ -76,7 +76,7 @@ final class ReadColumns {
     return out;
   }
 
-  /** The rows of an operator with constants in the columns that nobody reads. */
+  /** The rows of an operator with constants in the unused columns. */
   Operator of(Operator rows, List<DataType> types) {
     if (columns.cardinality() == types.size()) {
       return rows;

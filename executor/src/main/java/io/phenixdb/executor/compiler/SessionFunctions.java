@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Session information functions, and random UUIDs. */
 final class SessionFunctions {
-  /** How long a sleep goes on before it looks whether the statement is cancelled. */
+  /** The interval at which a sleep checks for cancellation. */
   private static final double SLEEP_STEP_NANOS = 10_000_000;
 
   private SessionFunctions() {}

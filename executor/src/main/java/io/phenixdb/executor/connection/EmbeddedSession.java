@@ -337,7 +337,7 @@ public final class EmbeddedSession implements TransactionalSession {
     copySource = source;
   }
 
-  /** Who sends the rows of COPY FROM STDIN, or null. */
+  /** The source of the rows of COPY FROM STDIN, or null. */
   @Nullable CopySource copySource() {
     return copySource;
   }

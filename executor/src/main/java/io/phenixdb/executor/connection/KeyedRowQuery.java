@@ -108,7 +108,7 @@ final class KeyedRowQuery implements PointQuery {
     return found == PointReader.ABSENT ? ABSENT : found;
   }
 
-  /** The reader of the statement's plan, or null when the plan has to be run or made anew. */
+  /** The reader of the statement's plan, or null when the plan has to be run or recreated. */
   @SuppressWarnings("ReferenceEquality")
   private @Nullable PointReader current() {
     PreparedPlan now = statement.openPlan();

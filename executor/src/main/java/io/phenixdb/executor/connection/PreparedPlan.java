@@ -99,7 +99,7 @@ record PreparedPlan(
   /**
    * A query.
    *
-   * @param effective whether it changes something, so that it runs even if nobody reads its rows
+   * @param effective whether it changes something, so that it runs even if its rows are not fetched
    * @param files whether it reads files
    * @param routines whether it calls interpreted functions
    * @param writing whether one of those may write

@@ -150,7 +150,7 @@ final class QueryResult implements Result, TransactionBound {
   }
 
   /**
-   * A scan that has begun keeps its snapshot, so it goes on streaming. Lookups and later scans
+   * A scan that has begun keeps its snapshot, so it continues streaming. Lookups and later scans
    * would not.
    */
   @Override

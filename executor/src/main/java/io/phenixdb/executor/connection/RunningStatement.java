@@ -126,7 +126,7 @@ final class RunningStatement {
     }
   }
 
-  /** Who runs its functions and triggers. */
+  /** The runner of its functions and triggers. */
   RoutineRunner routines() {
     if (routines == null) {
       routines = owner.routines().apply(this);
@@ -141,7 +141,7 @@ final class RunningStatement {
     }
   }
 
-  /** Ends the transaction that is its own, and goes on in another. */
+  /** Ends the statement's own transaction, and continues in a new one. */
   void chain(boolean commit, Supplier<StatementUnit> next) {
     if (commit) {
       fireDeferred();
@@ -270,7 +270,7 @@ final class RunningStatement {
     recorder.completed(plan, start.toEpochMilli(), elapsedNanos);
   }
 
-  /** Ends it badly: nothing of it stays. Returns what the client is told. */
+  /** Ends it with a failure and undoes its changes. Returns the error for the client. */
   DatabaseException failed(Throwable failure) {
     return failed(failure, false);
   }

@@ -147,7 +147,7 @@ final class SessionGate {
     status.countStatement();
   }
 
-  /** Says what calls are told once the session is closed. */
+  /** Sets the error that calls raise once the session is closed. */
   void setEndReason(String reason) {
     endReason = reason;
   }

@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the statements of one session. Confined to the session. */
 final class StatementExecutor {
-  /** How often a statement of an open transaction runs before it gives up. */
+  /** The maximum number of attempts of a statement in an open transaction. */
   private static final int MAX_RUNS = 1_000;
 
-  /** After so many lost races a statement pauses the moves of rows between shards. */
+  /** After this many lost races a statement pauses the moves of rows between shards. */
   private static final int RUNS_DURING_MOVES = 2;
 
   private final StatementHost session;

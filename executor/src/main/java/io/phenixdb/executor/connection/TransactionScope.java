@@ -261,10 +261,9 @@ final class TransactionScope {
   }
 
   /**
-   * Lets a statement that has lost a race run again within the open transaction, if nobody has seen
-   * anything of the snapshot that it lost with: each statement of a READ COMMITTED transaction has
-   * its own, and a first statement is the only one. Any other one may have met only a newer
-   * definition.
+   * Allows a retry of a statement after a conflict within the open transaction, if no result of its
+   * snapshot was returned. That holds for each statement at READ COMMITTED, and for the first
+   * statement of any transaction. Any other one may have met only a newer definition.
    *
    * @return whether it may run again
    */
@@ -285,8 +284,8 @@ final class TransactionScope {
   }
 
   /**
-   * Notes that a statement has failed. After a lost race nothing of the open transaction may stay:
-   * a program that goes on and commits would store a half of what belongs together.
+   * Notes that a statement has failed. A conflict aborts the whole transaction. Otherwise a program
+   * that continues would commit only a part of it.
    */
   void failed(DatabaseException failure) {
     boolean race =

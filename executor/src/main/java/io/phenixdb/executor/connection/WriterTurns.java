@@ -67,7 +67,7 @@ public final class WriterTurns implements AutoCloseable {
     }
   }
 
-  /** Rounds of so many writers. */
+  /** Rounds of this many writers. */
   WriterTurns(int writers) {
     this.writers = writers;
   }
@@ -224,7 +224,7 @@ public final class WriterTurns implements AutoCloseable {
     return round;
   }
 
-  /** Lets everybody go on, now and from now on, and ends the thread. */
+  /** Releases all current and future waiters, and ends the thread. */
   @Override
   public void close() {
     lock.lock();

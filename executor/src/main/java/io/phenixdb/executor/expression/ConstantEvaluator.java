@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * cost nothing. Thread-safe.
  */
 public final class ConstantEvaluator implements Evaluator {
-  /** A scan returns blocks of so many rows. */
+  /** A scan returns blocks of this many rows. */
   private static final int REPEATED_ROWS = 4096;
 
   private final DataType type;

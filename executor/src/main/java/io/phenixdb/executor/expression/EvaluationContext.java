@@ -64,7 +64,7 @@ public interface EvaluationContext {
   /** What VERSION() reports. */
   String version();
 
-  /** The value of a setting as SHOW prints it; 42704 when there is none of the name. */
+  /** The value of a setting as SHOW prints it; 42704 for an unknown name. */
   String setting(String name);
 
   /**
@@ -74,8 +74,8 @@ public interface EvaluationContext {
   long nextSequenceValues(long sequenceId, int count);
 
   /**
-   * Lets a sequence go on at a value, or behind it when that counts as taken; a rollback does not
-   * undo it. 22003 outside of the sequence's bounds.
+   * Sets the next value of a sequence, or the last one if that counts as taken. A rollback does not
+   * undo it. 22003 outside the sequence's bounds.
    */
   void setSequenceValue(long sequenceId, long value, boolean taken);
 

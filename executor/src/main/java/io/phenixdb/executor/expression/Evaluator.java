@@ -82,7 +82,7 @@ public interface Evaluator {
 
   /**
    * Whether a row costs about as much as copying it, and has no effect but its value or an error:
-   * then rows that nobody wants may be evaluated too.
+   * then unselected rows may be evaluated too.
    */
   default boolean cheap() {
     return false;

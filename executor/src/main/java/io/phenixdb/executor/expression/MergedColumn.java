@@ -22,7 +22,7 @@ final class MergedColumn {
 
   private final long[] nulls;
 
-  /** For other layouts, where each row's value lies in the parts. */
+  /** For other layouts, the position of each row's value in the parts. */
   private final int[] places;
 
   private final List<Batch> parts = new ArrayList<>();

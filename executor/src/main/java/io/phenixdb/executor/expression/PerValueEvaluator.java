@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * dictionary the expression is evaluated for the values of the dictionary, not for each row.
  */
 public final class PerValueEvaluator implements Evaluator {
-  /** With one row in so many left, testing those by position is quicker than testing all. */
+  /** With one row in this many left, testing those by position is quicker than testing all. */
   private static final int SPARSE = 8;
 
   private final Evaluator expression;

@@ -21,6 +21,6 @@ public interface SessionChannels {
   /** The channels that the session listens to. */
   List<String> listening();
 
-  /** What has arrived, waiting for it so many milliseconds at most. */
+  /** Returns the pending notifications, waiting at most this many milliseconds for one. */
   List<Notification> take(long millis, Runnable check);
 }

@@ -18,7 +18,7 @@ public final class Buffer implements AutoCloseable {
     this(budget, Long.MAX_VALUE);
   }
 
-  /** An empty buffer of an operator with so much work memory. */
+  /** An empty buffer of an operator with this much work memory. */
   public Buffer(MemoryBudget budget, long workBytes) {
     this.budget = budget;
     this.workBytes = workBytes;

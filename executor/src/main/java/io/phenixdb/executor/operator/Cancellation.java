@@ -22,7 +22,7 @@ public final class Cancellation {
     return new Cancellation(0, NO_DEADLINE);
   }
 
-  /** A statement that may run for so many milliseconds from now; 0 means no limit. */
+  /** A statement that may run for this many milliseconds from now; 0 means no limit. */
   public static Cancellation after(long timeoutMillis) {
     return timeoutMillis <= 0
         ? withoutDeadline()

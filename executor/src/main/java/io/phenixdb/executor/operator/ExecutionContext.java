@@ -82,7 +82,7 @@ public final class ExecutionContext implements EvaluationContext {
    *     null; not copied
    * @param progress told by operators that work long before their first row
    * @param resources memory and temporary files; the caller closes them after the result
-   * @param profile where operators count, or null when nobody asks
+   * @param profile the counters of the operators, or null without profiling
    */
   public ExecutionContext(
       Transaction transaction,
@@ -225,7 +225,7 @@ public final class ExecutionContext implements EvaluationContext {
     routines = runner;
   }
 
-  /** Who runs interpreted functions and triggers. */
+  /** The runner of interpreted functions and triggers. */
   public Routines routines() {
     return routines;
   }
@@ -370,7 +370,7 @@ public final class ExecutionContext implements EvaluationContext {
     return profile;
   }
 
-  /** The counts of an operator, or null when nobody asks for them. */
+  /** The counts of an operator, or null without profiling. */
   public @Nullable OperatorProfile profile(PhysicalPlan plan) {
     return profile == null ? null : profile.of(plan);
   }

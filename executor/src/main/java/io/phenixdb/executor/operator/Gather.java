@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Steps: (1) read a wave of parts at the same time, each until it ends or holds its share of the
  * work memory; (2) hand out the rows of the parts one after the other, reading in this thread what
- * the memory did not take; (3) go on with the next wave; (4) at the end hand out the rest.
+ * the memory did not take; (3) continue with the next wave; (4) at the end hand out the rest.
  */
 public final class Gather implements BatchCursor {
   private static final int PARTS_PER_THREAD = 4;
@@ -43,7 +43,7 @@ public final class Gather implements BatchCursor {
     return new Gather(morsels, context);
   }
 
-  /** Rows of one part: those that were read ahead, and where to go on. */
+  /** Rows of one part: those that were read ahead, and where to continue. */
   private static final class Part {
     final ExecutionContext context;
     final Buffer buffer;

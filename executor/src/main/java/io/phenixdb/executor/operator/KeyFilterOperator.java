@@ -16,7 +16,7 @@ public record KeyFilterOperator(Operator input, int column, KeyIndex keys, boole
     implements Operator {
   private static final int TRIAL_ROWS = 8192;
 
-  /** Testing pays while at most one of so many rows passes. */
+  /** Testing pays while at most one of this many rows passes. */
   private static final int MIN_REDUCTION = 4;
 
   @Override

@@ -82,7 +82,7 @@ public final class MaterializedRows implements AutoCloseable {
     return new Reader(0);
   }
 
-  /** The same rows in at most so many parts. */
+  /** The same rows in at most this many parts. */
   Morsels split(int most) {
     return new BatchMorsels(held, most, new Reader(held.size()));
   }

@@ -35,7 +35,7 @@ public final class MemoryBudget implements AutoCloseable {
 
   private record PoolShare(MemoryPool pool, MemoryPool.Account account) {
     /**
-     * Whether statements may hold so many bytes. Some memory is theirs however full the pool is.
+     * Whether statements may hold this many bytes. Some memory is theirs however full the pool is.
      */
     boolean allows(long total, boolean canSpill) {
       long more = total - account.bytes();

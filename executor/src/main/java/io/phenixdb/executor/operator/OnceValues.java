@@ -26,7 +26,7 @@ final class OnceValues {
   }
 
   /**
-   * The value of a key, computed when nobody has.
+   * The value of a key, computed on first use.
    *
    * @param key compared by identity
    */

@@ -26,7 +26,8 @@ public final class SampledMorsels implements Morsels {
   }
 
   /**
-   * Reads batches of the first part until it has so many rows or bytes. Called at most once, first.
+   * Reads batches of the first part until it has this many rows or bytes. Called at most once,
+   * first.
    */
   public List<Batch> sample(int rows, long bytes) {
     firstPart = morsels.count() == 0 ? firstPart : morsels.open(0, reader);

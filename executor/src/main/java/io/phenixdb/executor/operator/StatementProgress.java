@@ -3,22 +3,22 @@ package io.phenixdb.executor.operator;
 /** Receives a statement's progress for {@code sys.statements}. Thread-safe. */
 @FunctionalInterface
 public interface StatementProgress {
-  /** Nobody watches. */
+  /** Discards all progress reports. */
   StatementProgress NONE = (done, total) -> {};
 
   /**
    * Tells how many rows are done.
    *
-   * @param total how many it will be at the end, or -1 when nobody knows
+   * @param total how many it will be at the end, or -1 when unknown
    */
   void tell(long done, long total);
 
   /** Tells that a helping thread has spent CPU time on the statement. */
   default void helped(long cpuNanos) {}
 
-  /** Tells that a scan is about to read about so many rows. */
+  /** Reports that a scan will read about this many rows. */
   default void scans(long rows) {}
 
-  /** Tells that a scan has read or skipped so many rows more. */
+  /** Reports that a scan has read or skipped this many more rows. */
   default void scanned(long rows) {}
 }

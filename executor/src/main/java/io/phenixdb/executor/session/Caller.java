@@ -12,12 +12,12 @@ public final class Caller {
 
   private Caller() {}
 
-  /** Who calls now. */
+  /** The current caller. */
   public static Object current() {
     return REMOTE.isBound() ? REMOTE.get() : Thread.currentThread();
   }
 
-  /** Does something for somebody who is not this thread. */
+  /** Runs an action on behalf of a caller other than this thread. */
   public static <T extends @Nullable Object, X extends Throwable> T callAs(
       Object caller, ScopedValue.CallableOp<T, X> call) throws X {
     return ScopedValue.where(REMOTE, caller).call(call);

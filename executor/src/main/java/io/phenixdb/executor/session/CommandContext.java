@@ -23,7 +23,9 @@ public interface CommandContext {
   /** What PREPARE has named. */
   NamedStatements namedStatements();
 
-  /** Who sends the rows of COPY FROM STDIN, or null when they follow in the statement's text. */
+  /**
+   * The source of the rows of COPY FROM STDIN, or null when they follow in the statement's text.
+   */
   @Nullable CopySource copySource();
 
   /** The session itself. */

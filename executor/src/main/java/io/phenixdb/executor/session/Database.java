@@ -66,8 +66,8 @@ public interface Database extends AutoCloseable {
   int sessionCount();
 
   /**
-   * Tells a listener of statements that were slow or have failed, as they end and on their thread;
-   * it must be quick. Listeners before it are told as well.
+   * Adds a listener for slow and failed statements. It is called on the statement's thread when
+   * that ends, so it must be quick.
    */
   void onNotedStatement(Consumer<PastStatement> listener);
 

@@ -34,7 +34,7 @@ public final class NamedStatements {
     return statements.isEmpty();
   }
 
-  /** Forgets a statement, or all for null; 26000 when there is none of the name. */
+  /** Forgets a statement, or all for null; 26000 for an unknown name. */
   public void remove(@Nullable String name) {
     if (name == null) {
       statements.clear();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With auto-commit each statement is a transaction of its own that ends when its result is
  * closed or exhausted; BEGIN opens one that lasts until COMMIT or ROLLBACK. An error inside an
- * explicit transaction undoes the statement alone; the transaction goes on.
+ * explicit transaction undoes the statement alone; the transaction continues.
  */
 public interface Session extends AutoCloseable {
 
@@ -59,7 +59,7 @@ public interface Session extends AutoCloseable {
    */
   default void setClientDialect(Dialect dialect) {}
 
-  /** Whether each statement commits by itself; true at first. */
+  /** Whether auto-commit is on, which is the default. */
   boolean autoCommit();
 
   /** Switching auto-commit on commits an open transaction. */
@@ -80,7 +80,7 @@ public interface Session extends AutoCloseable {
    */
   void savepoint(String name);
 
-  /** Undoes what happened since the savepoint; 3B001 when there is none of that name. */
+  /** Undoes what happened since the savepoint; 3B001 for an unknown name. */
   void rollbackToSavepoint(String name);
 
   void releaseSavepoint(String name);
@@ -99,10 +99,10 @@ public interface Session extends AutoCloseable {
   /** 3F000 when there is no such schema. */
   void setSchema(String schema);
 
-  /** Who connected. */
+  /** The session user. */
   String user();
 
-  /** Who connected, and with which token. */
+  /** The session user, with the token of the login. */
   default Identity identity() {
     return Identity.of(user());
   }

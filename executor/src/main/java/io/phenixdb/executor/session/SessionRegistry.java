@@ -92,7 +92,7 @@ public final class SessionRegistry {
     return activity;
   }
 
-  /** Who holds locks, and who waits. */
+  /** The holders of locks and their waiters. */
   public LockMonitor locks() {
     return locks;
   }
@@ -138,7 +138,7 @@ public final class SessionRegistry {
     return now.stream().sorted(java.util.Comparator.comparingLong(SessionInfo::id)).toList();
   }
 
-  /** An open session, or null when there is none of the id. */
+  /** An open session, or null for an unknown id. */
   public @Nullable SessionInfo session(long id) {
     return sessions.get(id);
   }
@@ -203,7 +203,7 @@ public final class SessionRegistry {
     /** Ends the session as its client would. */
     void close();
 
-    /** Ends the session for a reason that its client is told with its next statement. */
+    /** Ends the session. Its next statement fails with the reason. */
     void end(String reason);
   }
 }

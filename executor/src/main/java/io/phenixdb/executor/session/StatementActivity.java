@@ -68,8 +68,8 @@ public final class StatementActivity implements StatementProgress {
   }
 
   /**
-   * Rows that will have been done at the end, or -1 when nobody knows. Of a query those of the
-   * large tables that it has begun to read.
+   * Rows that will have been done at the end, or -1 when unknown. Of a query those of the large
+   * tables that it has begun to read.
    */
   public long rowsTotal() {
     long toScan = rowsToScan;

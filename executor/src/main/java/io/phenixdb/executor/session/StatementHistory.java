@@ -19,7 +19,7 @@ public final class StatementHistory {
     listeners.forEach(listener -> listener.accept(statement));
   }
 
-  /** Adds a listener that is told of each statement from now on. */
+  /** Adds a listener that is notified of each statement from now on. */
   public void tell(Consumer<PastStatement> listener) {
     listeners.add(listener);
   }

@@ -38,7 +38,7 @@ public final class SessionDefaults {
     return value == null ? standard(setting) : value;
   }
 
-  /** The value that it has unless somebody changes it. */
+  /** The default value. */
   String standard(SettingDefinition setting) {
     return opened.getOrDefault(setting.name(), setting.defaultValue());
   }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Where the value of a setting comes from. */
 public enum SettingSource {
-  /** Nobody has said anything. */
+  /** The built-in default. */
   DEFAULT,
   /** The program that opened the database or started the server. */
   PROGRAM,

@@ -34,11 +34,11 @@ public record SystemSetting(
   /**
    * What was given when the database was opened or the server started.
    *
-   * @param standard what holds when nobody says anything
+   * @param standard the built-in default
    */
   public record Given(String standard, String value, SettingSource source) {}
 
-  /** Who changes a setting, and when that is in force. */
+  /** How a setting can be changed, and when the change takes effect. */
   public enum Context {
     /** SET for a session, ALTER SYSTEM for all that have not SET it; at once. */
     SESSION,
@@ -46,7 +46,7 @@ public record SystemSetting(
     SYSTEM,
     /** ALTER SYSTEM; when the database is opened the next time. */
     RESTART,
-    /** Who starts the server. */
+    /** Set when the server starts. */
     START
   }
 

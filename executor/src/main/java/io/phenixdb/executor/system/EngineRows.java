@@ -81,7 +81,7 @@ final class EngineRows {
     }
   }
 
-  /** All tables, each with the one in which its history lies. */
+  /** All tables, each with its history table. */
   private static List<TableDefinition> withHistories(Catalog catalog) {
     List<TableDefinition> tables = new ArrayList<>();
     for (TableDefinition table : catalog.tables().values()) {

@@ -214,7 +214,7 @@ final class InformationSchemaRows {
     }
   }
 
-  /** Most bytes of a text of so many characters. */
+  /** Most bytes of a text of this many characters. */
   private static @Nullable Integer octets(@Nullable Integer characters) {
     return characters == null ? null : (int) Math.min(4L * characters, 1 << 30);
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Concatenates batches so that dictionary-encoded columns stay encoded. Stateless. */
 public final class Dictionaries {
-  /** Merging hashes each entry, which pays only if there are so many times more rows. */
+  /** Merging hashes each entry, which pays only if there are this many times more rows. */
   private static final int MIN_ROWS_PER_ENTRY = 8;
 
   private Dictionaries() {}

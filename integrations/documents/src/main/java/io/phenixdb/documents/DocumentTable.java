@@ -95,7 +95,7 @@ public final class DocumentTable {
   /**
    * The documents nearest to a query, the nearest first.
    *
-   * @param count the most to return; there are as many whenever so many pass the filter
+   * @param count the most to return; there are as many whenever this many pass the filter
    * @param greatestDistance cosine distance beyond which a document does not count
    */
   public List<FoundDocument> search(
@@ -133,7 +133,7 @@ public final class DocumentTable {
   /**
    * The documents that fit a question best by its words and by its meaning, the best first.
    *
-   * @param count the most to return; there are as many whenever so many pass the filter
+   * @param count the most to return; there are as many whenever this many pass the filter
    * @param leastScore below which a document does not count
    */
   public List<RankedDocument> searchHybrid(

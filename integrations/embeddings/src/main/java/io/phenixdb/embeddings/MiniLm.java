@@ -20,7 +20,7 @@ final class MiniLm implements TextEmbedder {
 
   private static final String UNKNOWN_WORD = "[UNK]";
 
-  /** Held here, as a logger that nobody holds forgets its level. */
+  /** A strong reference, because a logger loses its level when it is garbage collected. */
   private static final Logger QUIET = Logger.getLogger("ai.djl");
 
   /** Loaded once, by the first text. */

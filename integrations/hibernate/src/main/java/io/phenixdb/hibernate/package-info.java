@@ -1,6 +1,7 @@
 /**
- * PhenixDB for Hibernate ORM 7: the {@linkplain io.phenixdb.hibernate.PhenixDialect dialect}, found
- * by itself when this library is on the class path, with VECTOR columns and distance functions.
+ * PhenixDB for Hibernate ORM 7: the {@linkplain io.phenixdb.hibernate.PhenixDialect dialect},
+ * detected automatically when this library is on the class path, with VECTOR columns and distance
+ * functions.
  */
 @NullMarked
 package io.phenixdb.hibernate;

@@ -33,7 +33,7 @@ final class PartedUpload {
     this.key = key;
   }
 
-  /** Stores so many bytes of a stream. */
+  /** Stores this many bytes of a stream. */
   void send(InputStream in, long sizeBytes) {
     String upload =
         client.createMultipartUpload(create -> create.bucket(bucket).key(key)).uploadId();

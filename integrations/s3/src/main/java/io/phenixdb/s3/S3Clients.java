@@ -17,7 +17,7 @@ final class S3Clients {
   private static final int ATTEMPTS = 4;
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
-  /** What services that are none of AWS's expect when nobody has said anything. */
+  /** The default region for services other than AWS. */
   private static final Region ANY_REGION = Region.US_EAST_1;
 
   private S3Clients() {}

@@ -73,7 +73,7 @@ public final class SqlErrors {
         what + " is not supported", UnsupportedState.current());
   }
 
-  /** A client info property that nobody knows. */
+  /** An unknown client info property. */
   public static SQLClientInfoException clientInfo(String message) {
     return new SQLClientInfoException(message, "42704", 0, Map.of());
   }

@@ -58,7 +58,7 @@ final class HttpConnection extends DefaultBHttpClientConnection {
         });
   }
 
-  /** Whether a response has come on this connection. */
+  /** Whether a response has arrived on this connection. */
   boolean isAnswered() {
     return answered;
   }

@@ -166,7 +166,7 @@ public final class RemoteMeta extends FrameMeta {
     }
   }
 
-  /** A server that cannot be told notices by itself that nobody is there. */
+  /** An unreachable server detects the lost client by itself. */
   private static void tell(HttpTransport server, WireOutput request) {
     try {
       server.post(FrameProtocol.PATH.substring(1), request.toByteArray());

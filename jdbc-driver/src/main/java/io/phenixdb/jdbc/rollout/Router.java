@@ -274,7 +274,7 @@ final class Router {
     }
   }
 
-  /** Gives up the secondary's transaction. The databases diverge if the primary commits. */
+  /** Releases the secondary's transaction. The databases diverge if the primary commits. */
   void missed(SqlTraits statement, String detail) {
     if (transaction == null) {
       rollout.diverge(statement.redacted(), detail);

@@ -62,14 +62,14 @@ public interface DatabaseMeta extends Meta {
   void abort(ConnectionHandle connection);
 
   /**
-   * Whether the connection has ended by itself, because a request was not answered: nobody knows
-   * what became of that request, so nothing may be committed after it.
+   * Whether the connection was closed after an unanswered request. The outcome of that request is
+   * unknown, so nothing may be committed after it.
    */
   default boolean isLost() {
     return false;
   }
 
-  /** Whether the database still knows the connection; asks it, for so many seconds at most. */
+  /** Whether the database still knows the connection; asks it, for this many seconds at most. */
   boolean isAlive(ConnectionHandle connection, int timeoutSeconds);
 
   /**

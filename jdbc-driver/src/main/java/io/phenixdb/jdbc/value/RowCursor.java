@@ -66,7 +66,7 @@ public abstract class RowCursor implements Cursor {
     remaining = maxRows <= 0 ? Long.MAX_VALUE : maxRows;
   }
 
-  /** Cuts texts and bytes to so many bytes, 0 for all; to be called before {@link #accessors}. */
+  /** Cuts texts and bytes to this many bytes, 0 for all; to be called before {@link #accessors}. */
   public final void limitFields(int maxBytes) {
     maxFieldBytes = maxBytes;
   }

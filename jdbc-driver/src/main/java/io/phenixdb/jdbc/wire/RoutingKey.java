@@ -62,7 +62,7 @@ public record RoutingKey(List<Part> parts, boolean readOnly) {
     return HASH.hashBytesToLong(key.toByteArray()) >>> Integer.SIZE;
   }
 
-  /** Writes a key, or that there is none. */
+  /** Writes an optional key. */
   public static void write(WireOutput output, @Nullable RoutingKey key) {
     output.putBoolean(key != null);
     if (key != null) {

@@ -12,7 +12,7 @@ import java.util.List;
  * end, so that at most one frame is in memory. Confined to a thread.
  */
 public final class WireCursor extends RowCursor {
-  /** How a cursor gets its next frame and gives up what is left. */
+  /** Fetches the next frame of a cursor, or discards the rest. */
   public interface Frames {
     /** The message of the next frame, at its done flag. */
     WireInput next() throws SQLException;
@@ -27,7 +27,7 @@ public final class WireCursor extends RowCursor {
   private int blocksLeft;
   private boolean done;
 
-  /** A cursor whose first frame has come: {@code first} stands at its done flag. */
+  /** A cursor whose first frame has arrived; {@code first} is positioned at its done flag. */
   public WireCursor(List<ColumnType> types, WireInput first, Frames frames) throws SQLException {
     super(types);
     for (ColumnType type : types) {

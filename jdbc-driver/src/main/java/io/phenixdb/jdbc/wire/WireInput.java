@@ -20,7 +20,7 @@ public final class WireInput {
     this(message, Long.MAX_VALUE);
   }
 
-  /** Reads a message that may hold so many parameter values. */
+  /** Reads a message that may hold this many parameter values. */
   public WireInput(byte[] message, long mostValues) {
     this.buffer = ByteBuffer.wrap(message);
     this.mostValues = mostValues;
@@ -91,7 +91,7 @@ public final class WireInput {
     return need(8).getDouble();
   }
 
-  /** A length and so many bytes. */
+  /** A length and this many bytes. */
   public byte[] getBytes() throws SQLException {
     return getRaw(getInt());
   }

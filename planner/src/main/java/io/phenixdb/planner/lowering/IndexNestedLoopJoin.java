@@ -40,7 +40,7 @@ record IndexNestedLoopJoin(RelLowering lowering, Join join, int side) {
   /** The {@link PlanCost} of starting an index scan. */
   static final double RUN_COST = 3_000;
 
-  /** The table must have so many times the rows of the other side. */
+  /** The table must have this many times the rows of the other side. */
   private static final double MIN_SIZE_RATIO = 200;
 
   /** Whether the other side is a large table with indexes on this node. */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LookupJoin {
   /**
-   * A unique key is looked up rather than hashed when the table has so many times the rows of the
+   * A unique key is looked up rather than hashed when the table has this many times the rows of the
    * input.
    */
   private static final double KEY_ADVANTAGE = 4;

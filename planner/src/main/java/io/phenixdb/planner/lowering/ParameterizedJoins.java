@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class ParameterizedJoins {
-  /** The parameterized plan must be so many times cheaper, since its estimates are less certain. */
+  /**
+   * The parameterized plan must be this many times cheaper, since its estimates are less certain.
+   */
   private static final double MIN_GAIN = 1.5;
 
   /** Each rejected attempt lowers a subplan again. This bounds the planning time. */

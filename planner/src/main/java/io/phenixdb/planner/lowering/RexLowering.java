@@ -48,7 +48,7 @@ final class RexLowering {
   /**
    * A lowering.
    *
-   * @param subqueries gives the expression that a parameter stands for which is none of the user's
+   * @param subqueries gives the expression for an internal parameter
    */
   RexLowering(RexBuilder rexBuilder, IntFunction<@Nullable Expression> subqueries) {
     this.rexBuilder = rexBuilder;
@@ -76,7 +76,7 @@ final class RexLowering {
     return TypeMapping.expressionType(node.getType());
   }
 
-  /** A result of type CHAR stays one, so that its padding goes on being ignored. */
+  /** A result of type CHAR stays one, so that its padding continues being ignored. */
   private static DataType resultType(RexCall call) {
     return TypeMapping.dataType(call.getType());
   }

@@ -57,7 +57,9 @@ final class TurnedJoin {
     return withLeftFirst(lowering, join, lookups, turned.getLeft().getRowType().getFieldCount());
   }
 
-  /** Restores the column order of a join whose plan has so many columns before its left side's. */
+  /**
+   * Restores the column order of a join whose plan has this many columns before its left side's.
+   */
   static PhysicalPlan withLeftFirst(
       RelLowering lowering, Join join, PhysicalPlan turned, int inputWidth) {
     List<PlanColumn> columns = lowering.columns(join.getRowType());

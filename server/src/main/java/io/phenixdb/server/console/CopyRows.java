@@ -70,7 +70,7 @@ final class CopyRows {
     return text.length() - end;
   }
 
-  /** Whether the line behind the rows has come. */
+  /** Whether the end-of-data marker was read. */
   boolean ended() {
     return ended;
   }

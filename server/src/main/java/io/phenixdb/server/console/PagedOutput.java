@@ -22,7 +22,7 @@ final class PagedOutput extends Writer {
   private @Nullable Process pager;
   private @Nullable Writer target;
 
-  /** Output for a screen with so many lines. */
+  /** Output for a screen with this many lines. */
   PagedOutput(PrintWriter terminal, int lines, String command) {
     this.terminal = terminal;
     this.lines = lines;

@@ -59,7 +59,7 @@ final class TableDescription {
     }
   }
 
-  /** Columns of a table, and for people its keys and indexes too. */
+  /** Columns of a table, and for display its keys and indexes too. */
   void describe(String argument) throws SQLException {
     TableName name = name(argument);
     DatabaseMetaData metadata = console.connection().getMetaData();

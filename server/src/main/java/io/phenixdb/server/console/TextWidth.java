@@ -17,7 +17,7 @@ final class TextWidth {
     return width;
   }
 
-  /** The longest beginning that takes at most so many columns, its end marked when it is cut. */
+  /** The longest beginning that takes at most this many columns, its end marked when it is cut. */
   static String cut(String text, int width) {
     if (of(text) <= width) {
       return text;

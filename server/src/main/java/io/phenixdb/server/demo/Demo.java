@@ -45,7 +45,7 @@ public final class Demo {
     return run(Question.USUAL.text());
   }
 
-  /** The same with a question in words of one's own. */
+  /** The same with the user's question. */
   public int run(String question) throws SQLException {
     long start = System.nanoTime();
     PaperData data = PaperData.bundled();

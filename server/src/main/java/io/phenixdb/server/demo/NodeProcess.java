@@ -126,7 +126,7 @@ public final class NodeProcess {
     serving = firstLine(process);
   }
 
-  /** Sends it a signal by its name without SIG: STOP freezes it, CONT has it go on. */
+  /** Sends it a signal by its name without SIG: STOP freezes it, CONT has it continue. */
   public void signal(String name) throws IOException, InterruptedException {
     int code =
         new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
@@ -155,7 +155,7 @@ public final class NodeProcess {
     }
   }
 
-  /** Has it stop by itself, or by force when that takes too long. */
+  /** Stops it gracefully, and kills it if that takes too long. */
   public void stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {

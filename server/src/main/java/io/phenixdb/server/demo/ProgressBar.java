@@ -24,7 +24,7 @@ final class ProgressBar {
     this.total = total;
   }
 
-  /** Shows that so many of all rows are done. */
+  /** Shows that this many of all rows are done. */
   void update(int done) {
     int filled = (int) ((long) WIDTH * done / total);
     boolean finished = done == total;

@@ -31,7 +31,7 @@ final class CrossSiteHandler extends AbstractHandler {
   /**
    * A handler of a server.
    *
-   * @param withoutLogin whether the database asks nobody for a password now
+   * @param withoutLogin whether the database currently requires no password
    */
   CrossSiteHandler(BooleanSupplier withoutLogin) {
     this.withoutLogin = withoutLogin;

@@ -54,8 +54,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server of one database. It does not own the database: who opened that closes it after the
- * server. Thread-safe.
+ * A server of one database. It does not own the database: the caller closes that after the server.
+ * Thread-safe.
  */
 public final class PhenixServer implements AutoCloseable {
   /** An access token that lists hundreds of groups must fit. */
@@ -275,7 +275,7 @@ public final class PhenixServer implements AutoCloseable {
     }
   }
 
-  /** A repeated task that an exception does not end: the executor would drop it for good. */
+  /** A repeated task that an exception does not end: the executor would drop it permanently. */
   private static Runnable lasting(Runnable task) {
     return () -> {
       try {

@@ -41,7 +41,7 @@ final class PlainRequests extends AbstractHandler implements Graceful {
   /**
    * Answers for a server.
    *
-   * @param allowsLength whether a message of so many bytes may be answered here
+   * @param allowsLength whether a message of this many bytes may be answered here
    */
   PlainRequests(FrameService frames, Rules rules, IntPredicate allowsLength) {
     this.frames = frames;

@@ -46,7 +46,7 @@ public final class ServerCommand implements Callable<Integer> {
   /** Kept so that the levels set on them are not lost to the garbage collector. */
   private static final Logger JETTY = Logger.getLogger("org.eclipse.jetty");
 
-  /** It tells many times a minute that a node is away, which ours do once. */
+  /** Ratis logs an unreachable node many times a minute, and our logger once. */
   private static final Logger RAFT = Logger.getLogger("org.apache.ratis");
 
   /** It warns that /metrics misses what happened before the server started, as it should. */

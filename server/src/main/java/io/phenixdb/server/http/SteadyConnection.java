@@ -90,7 +90,7 @@ final class SteadyConnection extends HttpConnection {
   }
 
   /**
-   * Answers the next request if it has come completely and has the usual form. Otherwise returns
+   * Answers the next request if it has arrived completely and has the usual form. Otherwise returns
    * false, and what was read is in Jetty's buffer.
    */
   private boolean servePlain() {

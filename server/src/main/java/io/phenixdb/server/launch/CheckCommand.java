@@ -32,7 +32,7 @@ final class CheckCommand {
     }
   }
 
-  /** Whoever looks after the disks of others need not be able to read them. */
+  /** Lets an operator verify files without being able to decrypt them. */
   private static int checkWithoutKey(Path directory, String noKey) {
     KeylessCheck.Report report = KeylessCheck.run(directory);
     System.out.println("only checksums are verified: " + noKey);

@@ -20,7 +20,7 @@ public final class Main {
     System.exit(run(List.of(arguments)));
   }
 
-  /** Only a server's log is read by somebody; elsewhere it would stand among the answers. */
+  /** Only a server logs. In other commands, the log would be mixed with the results. */
   private static void quieten(String[] arguments) {
     if (arguments.length > 0 && !arguments[0].equals("server")) {
       Logger.getLogger("").setLevel(Level.WARNING);

@@ -16,7 +16,7 @@ public final class ClientRates {
           .expireAfterAccess(Duration.ofMinutes(1))
           .build();
 
-  /** Nobody has asked yet; the clock is one such as {@link System#nanoTime}. */
+  /** Starts without clients. The clock is like {@link System#nanoTime}. */
   public ClientRates(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }

@@ -82,7 +82,7 @@ public final class McpCommand implements Callable<Integer> {
   /**
    * Runs the command line.
    *
-   * @param version what assistants are told of the product
+   * @param version the product version that is reported to clients
    * @return the exit code: 0, 1 without the database, 2 for wrong usage
    */
   public static int run(String version, List<String> arguments) {

@@ -49,7 +49,7 @@ public final class ObservationHandler extends AbstractHandler {
     }
   }
 
-  /** A server that is stopping has closed its port: whoever asks then gets no answer at all. */
+  /** A stopping server has closed its port, so a probe gets no answer. */
   private void health(Request base, HttpServletResponse response, @Nullable String reason)
       throws IOException {
     if (reason == null) {

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * request has a {@code traceparent} header, and below it one for each statement that was slow or
  * has failed. Thread-safe.
  *
- * <p>Spans wait in a bounded queue and go in batches; when the collector is away they are lost, and
- * requests do not notice.
+ * <p>Spans wait in a bounded queue and go in batches; when the collector is unavailable they are
+ * lost, and requests do not notice.
  */
 public final class Tracing extends HandlerWrapper implements AutoCloseable {
   private static final AttributeKey<String> METHOD = AttributeKey.stringKey("http.request.method");

@@ -25,8 +25,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a database to PostgreSQL's clients. It does not own the database: who opened that closes
- * it after the port. Thread-safe.
+ * Serves a database to PostgreSQL's clients. It does not own the database: the caller closes that
+ * after the port. Thread-safe.
  */
 public final class PostgresServer implements AutoCloseable {
   private static final Logger LOG = System.getLogger(PostgresServer.class.getName());

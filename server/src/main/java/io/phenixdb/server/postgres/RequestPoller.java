@@ -12,10 +12,10 @@ import java.util.function.LongSupplier;
 final class RequestPoller {
   private static final long POLL_NANOS = 50_000;
 
-  /** After so many misses in a row, one request in 256 is polled for. */
+  /** After this many misses in a row, one request in 256 is polled for. */
   private static final int MAX_MISSES = 11;
 
-  /** Up to so many misses in a row are put down to the scheduler. */
+  /** Up to this many misses in a row are put down to the scheduler. */
   private static final int TOLERATED_MISSES = 3;
 
   /**

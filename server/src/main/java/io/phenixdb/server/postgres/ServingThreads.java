@@ -43,7 +43,7 @@ final class ServingThreads implements AutoCloseable {
   /** What a connection does while it is in use. */
   @FunctionalInterface
   interface Service {
-    /** Serves until nothing comes; tells whether the connection goes on. */
+    /** Serves until the client is idle; returns whether the connection stays open. */
     boolean serve() throws Exception;
   }
 

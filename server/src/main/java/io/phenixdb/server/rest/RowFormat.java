@@ -34,9 +34,9 @@ enum RowFormat {
   }
 
   /**
-   * The first format that the header Accept names and that there is.
+   * The first supported format in the Accept header.
    *
-   * @throws DatabaseException 0A000 when there is none of them
+   * @throws DatabaseException 0A000 if none is supported
    */
   static RowFormat of(@Nullable String accept) {
     if (accept == null || accept.isBlank()) {

@@ -37,7 +37,7 @@ public final class HeaderLogin {
       return database;
     }
 
-    /** The same client in another database; 3D000 if there is none of that name. */
+    /** The same client in another database; 3D000 for an unknown name. */
     public Client in(String name) {
       return new Client(database.sibling(name), connector, settings);
     }

@@ -57,7 +57,7 @@ final class ConsoleLogin {
   /**
    * A connection by its name.
    *
-   * @throws SQLException 08003 when it is none of this login's
+   * @throws SQLException 08003 when it does not belong to this login
    */
   ConsoleConnection connection(String id) throws SQLException {
     ConsoleConnection connection = connections.get(id);

@@ -32,7 +32,7 @@ public record SequenceOptions(
     MINIMUM("MINVALUE"),
     MAXIMUM("MAXVALUE"),
     CACHE("CACHE"),
-    /** 1 to begin anew at the end, or null. */
+    /** 1 to restart at the end, or null. */
     CYCLE("CYCLE"),
     /** The next value; null for that of START. */
     RESTART("RESTART");

@@ -33,7 +33,7 @@ public final class TruncateTable extends Statement {
     return tables;
   }
 
-  /** Returns whether identity columns begin anew. */
+  /** Returns whether identity columns restart. */
   public boolean restartIdentity() {
     return restartIdentity;
   }

@@ -23,7 +23,7 @@ final class ErrorTranslator {
   /**
    * Translates what the parser says of a token.
    *
-   * @param parser the parser that threw and has recorded what it tried in vain
+   * @param parser the parser that threw and has recorded the alternatives that failed
    */
   @SuppressWarnings("ReferenceEquality") // a token is itself, not another one of the same text
   static ParseError syntax(ParseException exception, GeneratedParser parser) {

@@ -64,7 +64,10 @@ abstract class GrammarSupport extends Lookahead {
     return leaves.apply(written);
   }
 
-  /** Makes the parser note what it tries in vain; for the second run over a text with an error. */
+  /**
+   * Makes the parser record the alternatives that fail; for the second run over a text with an
+   * error.
+   */
   void recordMisses() {
     recording = true;
   }

@@ -90,7 +90,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return next == COMMA || next == RPAREN;
   }
 
-  /** Returns whether a join goes on here with one more table. */
+  /** Returns whether a join continues here with one more table. */
   boolean joinAhead() {
     return switch (kind(1)) {
       case JOIN, INNER, LEFT, RIGHT, FULL, CROSS, NATURAL -> true;
@@ -430,7 +430,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return kind(1) != NULLS && kind(1) != ASC && kind(1) != DESC;
   }
 
-  /** Returns whether SHOW goes on with a kind of objects, not with the name of a parameter. */
+  /** Returns whether SHOW continues with a kind of objects, not with the name of a parameter. */
   boolean listingAhead() {
     boolean listing =
         switch (getToken(1).image.toUpperCase(Locale.ROOT)) {

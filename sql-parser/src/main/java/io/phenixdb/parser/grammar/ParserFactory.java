@@ -75,7 +75,7 @@ public final class ParserFactory {
     };
   }
 
-  /** Parses a text with an error again, this time noting what the parser tries in vain. */
+  /** Parses a text with an error again, this time recording the alternatives that fail. */
   private static ParseError explain(String sql, Goal goal) {
     GeneratedParser parser = create(sql);
     parser.recordMisses();

@@ -66,7 +66,7 @@ public final class ExpressionCampaign {
     return equalValues;
   }
 
-  /** Compares so many valid expressions over columns with the same over constants. */
+  /** Compares this many valid expressions over columns with the same over constants. */
   public void compareConstantsWithColumns(Connection database, int count) throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);
     String zone = generator.nextZone();
@@ -95,7 +95,7 @@ public final class ExpressionCampaign {
     }
   }
 
-  /** Compares so many expressions that PostgreSQL has a meaning for, in all forms by turns. */
+  /** Compares this many expressions that are valid in PostgreSQL, cycling through all forms. */
   public void compareWithPostgres(Connection database, Connection postgres, int count)
       throws SQLException {
     ExpressionRunner runner = new ExpressionRunner(database);

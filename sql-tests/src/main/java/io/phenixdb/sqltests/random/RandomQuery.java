@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 record RandomQuery(String sql, String other, Oracle oracle) {
   private static final Pattern COMPARED_NUMBER = Pattern.compile("(?<=[=<>] )-?\\d+(?![\\d.])");
 
-  /** Who knows the answer. */
+  /** The source of the expected answer. */
   enum Oracle {
     H2("H2"),
     PARTITIONS("ternary logic partitioning");

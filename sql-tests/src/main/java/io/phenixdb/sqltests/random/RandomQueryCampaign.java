@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 public final class RandomQueryCampaign {
   private static final int TEXTS_A_ROUND = 40;
 
-  /** Each text is asked over so many sets of rows: planning it takes most of the time. */
+  /** Each text is asked over this many sets of rows: planning it takes most of the time. */
   private static final int SETS_A_ROUND = 50;
 
   /** Rounds begun before the first is waited for, so that a slow one keeps nobody waiting. */

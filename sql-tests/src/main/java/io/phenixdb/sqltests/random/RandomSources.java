@@ -19,7 +19,7 @@ final class RandomSources {
 
   private static final List<String> KINDS = List.of("JOIN", "LEFT JOIN", "RIGHT JOIN");
 
-  /** H2 has no FULL JOIN, so that one in so many joins is compared with our own answers alone. */
+  /** H2 has no FULL JOIN, so that one in this many joins is compared with our own answers alone. */
   private static final int JOINS_A_FULL_ONE = 16;
 
   private static final List<String> CONDITIONS =

@@ -34,7 +34,7 @@ public final class CorpusRun {
    * Runs files.
    *
    * @param share of the queries of a file to run
-   * @param progress is told each outcome
+   * @param progress receives each outcome
    */
   public List<ScriptOutcome> run(
       List<String> files, ToDoubleFunction<String> share, Consumer<ScriptOutcome> progress)

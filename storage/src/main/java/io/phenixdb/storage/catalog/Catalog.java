@@ -155,7 +155,7 @@ public interface Catalog {
   /** Row level security. */
   RowPolicies rowPolicies();
 
-  /** The tiers of one's own, beside HOT, WARM and COLD. */
+  /** The user-defined tiers, beside HOT, WARM and COLD. */
   List<TierDefinition> tiers();
 
   /** The rules by which rows move between tiers, of all tables. */

@@ -58,7 +58,7 @@ public sealed interface CatalogChange {
   @WireName("CreateSequence")
   record CreateSequence(SequenceDefinition sequence) implements CatalogChange {}
 
-  /** Replaces the definition of the sequence with the same id, which goes on where it is. */
+  /** Replaces the definition of the sequence with the same id, which continues where it is. */
   @WireName("AlterSequence")
   record AlterSequence(SequenceDefinition sequence) implements CatalogChange {}
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources the base tables that it follows, also through other continuous aggregates; the one
  *     whose time makes the buckets comes first
  * @param additive for each column of the view how new rows are added to it; empty when a bucket is
- *     computed anew for them
+ *     recomputed for them
  * @param everyMicros the pause between refreshes in the background; 0 for the usual one
  * @param finalAfter the age from which on a bucket stays as it is, or null for never
  */

@@ -137,7 +137,7 @@ public record IndexDefinition(
         .orElse(null);
   }
 
-  /** The same as another object, which is built anew. */
+  /** A copy with a new identity, so that the index is rebuilt. */
   public IndexDefinition renewed(long newId, QualifiedName newName) {
     return moved(newId, newName, tableId, ordinals -> ordinals);
   }

@@ -53,7 +53,7 @@ public final class StaleTable {
     STATE,
     /** Rows have been inserted within a span of time. */
     ADDED,
-    /** The buckets of a span of time have to be computed anew. */
+    /** The buckets of a span of time have to be recomputed. */
     CHANGED,
     /** All buckets have. */
     EVERYTHING

@@ -88,7 +88,9 @@ record TableEdits(CatalogEditor editor) {
         "column " + table.columns().get(ordinal).name() + " of table " + table.name(), by);
   }
 
-  /** Ordinals of a table that indexes are built on: they must go on to mean the same columns. */
+  /**
+   * Ordinals of a table that indexes are built on: they must keep referring to the same columns.
+   */
   private Set<Integer> indexedOrdinals(long tableId) {
     Set<Integer> ordinals = new HashSet<>();
     for (IndexDefinition index : editor.indexes.ofTable(tableId)) {

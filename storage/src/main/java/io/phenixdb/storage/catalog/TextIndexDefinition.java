@@ -14,7 +14,7 @@ public record TextIndexDefinition(
     columns = List.copyOf(columns);
   }
 
-  /** The same as another object, which is built anew. */
+  /** A copy with a new identity, so that the index is rebuilt. */
   public TextIndexDefinition renewed(long newId, QualifiedName newName) {
     return new TextIndexDefinition(newId, newName, tableId, columns, language);
   }

@@ -3,7 +3,7 @@ package io.phenixdb.storage.catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tier of one's own: a folder for rows that are kept like those of COLD.
+ * A user-defined tier: a folder for rows that are kept like those of COLD.
  *
  * @param id unique among all catalog objects, never used again
  * @param name in lower case, of letters, digits and underscores
@@ -25,7 +25,7 @@ public record TierDefinition(
     return new TierDefinition(id, name, location, mirror, mirror != null);
   }
 
-  /** Where its rows lie. */
+  /** The location of its rows. */
   public TierPlace place() {
     return new TierPlace(Tier.COLD, name + TierPlace.BEFORE_ID + id);
   }

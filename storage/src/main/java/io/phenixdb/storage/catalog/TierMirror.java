@@ -5,8 +5,11 @@ package io.phenixdb.storage.catalog;
  * programs.
  */
 public enum TierMirror {
-  /** Parquet files of which each holds rows that are there now: for who reads whole folders. */
+  /** Parquet files that hold only current rows, for tools that read whole folders. */
   PARQUET,
-  /** The same, but files that were replaced stay for a while: for who reads Iceberg's metadata. */
+  /**
+   * The same, but files that were replaced stay for a while, for tools that read Iceberg's
+   * metadata.
+   */
   ICEBERG
 }

@@ -8,7 +8,7 @@ import java.util.Locale;
  * @param own name and id of the {@link TierDefinition}, or empty
  */
 public record TierPlace(Tier tier, String own) {
-  /** Where the objects of tiers of one's own begin in the store of COLD. */
+  /** The prefix of the objects of user-defined tiers in the COLD store. */
   public static final String FOLDER = "places/";
 
   /** Stands in no name of a tier. */

@@ -34,7 +34,7 @@ public record VectorIndexDefinition(
     IVF_PQ
   }
 
-  /** The same as another object, which is built anew. */
+  /** A copy with a new identity, so that the index is rebuilt. */
   public VectorIndexDefinition renewed(long newId, QualifiedName newName) {
     return new VectorIndexDefinition(
         newId,

@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>With no commit in flight: note the log's end, the catalog and the sequences, and let the
  *       next row of each table begin a new chunk, so that the chunks so far are final.
- *   <li>Write their rows into segments, and rewrite the segments with column patches; commits go
- *       on.
+ *   <li>Write their rows into segments, and rewrite the segments with column patches; commits
+ *       continue.
  *   <li>Between two applies: put the segments in place of the chunks.
  *   <li>Write the files of vector indexes that have changed enough, sync the log (what segments,
  *       end marks and these files hold must not outlive it), write end marks and manifest.
@@ -188,7 +188,7 @@ final class Checkpointer {
     }
   }
 
-  /** The last checkpoint: sequences go on without a gap. No transaction may begin any more. */
+  /** The last checkpoint: sequences continue without a gap. No transaction may begin any more. */
   synchronized void close() {
     closing = true;
     if (isBehind()) {
@@ -197,7 +197,7 @@ final class Checkpointer {
     saveIndexes();
   }
 
-  /** Saves indexes of which much is new, so that a long build need not begin anew. */
+  /** Saves indexes with many new entries, so that a long build need not restart. */
   synchronized void saveIndexes() {
     if (indexFiles == null) {
       return;
@@ -234,7 +234,7 @@ final class Checkpointer {
     return directory != null && (unfinishedFreeze != null || log.last().index() > known);
   }
 
-  /** Whether another machine has seen to it that there is something to freeze. */
+  /** Whether another node has requested a freeze. */
   boolean isDue() {
     return !agreed.all().isEmpty();
   }
@@ -462,7 +462,7 @@ final class Checkpointer {
   /**
    * Replaces segments of a table by others with the same rows.
    *
-   * @param copy writes them; is told the oldest snapshot that may see a row
+   * @param copy writes them; receives the oldest snapshot that may see a row
    * @return rows that are in the new segments
    */
   synchronized long replace(
@@ -490,7 +490,7 @@ final class Checkpointer {
     void split(Segment segment, long[] rowIds, Map<Placement, List<long[]>> rows);
   }
 
-  /** Writes the manifest of what there is now, and lets go of what it no longer names. */
+  /** Writes the current manifest, and releases the files that it no longer names. */
   private void publish() {
     finishFreeze();
     // Before the sync: what an index has arranged must not outlive the log either.

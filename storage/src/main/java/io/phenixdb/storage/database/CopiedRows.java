@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rows of a table with all that a segment keeps of them.
  *
- * @param heat how they were read; null when nobody has counted
+ * @param heat their read statistics, or null if there are none
  */
 record CopiedRows(long[] rowIds, long[] begins, ColumnVector[] columns, @Nullable BlockHeat heat) {
 

@@ -49,7 +49,7 @@ final class HeatLayout {
   /**
    * A layout of all tables.
    *
-   * @param bytes what it may read and write by itself, shared with compaction
+   * @param bytes the I/O budget for background work, shared with compaction
    */
   HeatLayout(
       DatabaseState state,
@@ -68,12 +68,12 @@ final class HeatLayout {
     this.bytes = bytes;
   }
 
-  /** Does what pays by now; returns the rows that were written. */
+  /** Runs the rewrites that pay; returns the number of rows written. */
   long run() {
     return run(false);
   }
 
-  /** Does what pays by now as far as the budgets allow; the rest waits for the next call. */
+  /** Runs the rewrites that pay, within the budgets. The rest waits for the next call. */
   long runWithin() {
     return run(true);
   }

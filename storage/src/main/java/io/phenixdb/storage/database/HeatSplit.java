@@ -190,7 +190,7 @@ final class HeatSplit {
       }
     }
 
-    /** Lets go of the file that is being written, if there is one. */
+    /** Discards the file that is being written, if there is one. */
     void abandon() {
       SegmentDraft open = draft;
       draft = null;

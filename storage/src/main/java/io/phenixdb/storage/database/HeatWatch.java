@@ -48,7 +48,7 @@ final class HeatWatch {
   }
 
   /**
-   * Takes over what the file says of the segments; whatever is wrong with it is passed over.
+   * Loads the statistics of the segments from the file, and ignores invalid content.
    *
    * @return what was in memory when it was written, to be loaded again
    */
@@ -74,7 +74,7 @@ final class HeatWatch {
     }
   }
 
-  /** Gives up the counts of the blocks that are read least. */
+  /** Releases the counts of the blocks that are read least. */
   private static void forget(List<Segment> segments, long bytes) {
     record Counted(SegmentReads reads, int block, int bytes, long lookups) {}
     List<Counted> all = new ArrayList<>();

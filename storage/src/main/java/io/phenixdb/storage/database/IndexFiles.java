@@ -36,7 +36,9 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   /** Where they are in the database directory. */
   static final String FOLDER = "indexes";
 
-  /** A checkpoint writes a file anew when one in so many entries has changed since the last one. */
+  /**
+   * A checkpoint writes a file again when one in this many entries has changed since the last one.
+   */
   private static final int CHECKPOINT_SHARE = 64;
 
   /** The same for the time between checkpoints. */

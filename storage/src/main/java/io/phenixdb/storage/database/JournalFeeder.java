@@ -185,7 +185,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     return open;
   }
 
-  /** Feeds what has become durable since; on a thread that nobody interrupts. */
+  /** Appends the newly durable commits. The calling thread must not be interrupted. */
   synchronized void feed() {
     if (closed) {
       return;
@@ -232,7 +232,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
   }
 
-  /** Takes what transactions read, or null when nobody wants to know. */
+  /** The recorder for the reads of transactions, or null if recording is off. */
   @Nullable AccessRecorder recorder() {
     return recorder;
   }
@@ -429,7 +429,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
   }
 
-  /** Feeds what is durable and gives the queues to who wants to read them. */
+  /** Appends the durable commits, and returns the queues for reading. */
   private synchronized JournalQueues fed() {
     feed();
     return queues();

@@ -293,7 +293,7 @@ final class KeyFiles implements SavedKeys {
     return new RunFile(name, run.entries(), run.fileBytes(), crc.getValue());
   }
 
-  /** Deletes files that the list does not name. Who has one mapped keeps its content. */
+  /** Deletes files that the list does not name. Existing mappings stay valid. */
   private void deleteOthers() throws IOException {
     Set<String> named = new HashSet<>(Set.of(LIST));
     files.values().forEach(file -> named.add(file.file));

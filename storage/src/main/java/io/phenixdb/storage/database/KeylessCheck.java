@@ -71,9 +71,9 @@ public final class KeylessCheck {
   }
 
   /**
-   * Verifies a database that nobody writes to meanwhile.
+   * Verifies a database that has no writers.
    *
-   * @throws DatabaseException 55006 when somebody has it open, 58030
+   * @throws DatabaseException 55006 when it is open, 58030
    */
   public static Report run(Path directory) {
     KeylessCheck check = new KeylessCheck();

@@ -41,7 +41,7 @@ final class LayoutEffect {
     return reads < ENOUGH_READS ? Double.NaN : (double) (now.misses() - since.misses()) / reads;
   }
 
-  /** Looks what the last replacement has brought by now. */
+  /** Measures the effect of the last replacement so far. */
   void observe(CacheUse now) {
     double share = missShare(now);
     TierMove move = last;

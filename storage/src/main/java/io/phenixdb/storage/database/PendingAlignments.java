@@ -71,7 +71,7 @@ final class PendingAlignments {
     used.done().complete(null);
   }
 
-  /** Waits for moves that have just arrived. Long ones go on without holding readers up. */
+  /** Waits for moves that have just arrived. Long ones continue without holding readers up. */
   void awaitMoves() {
     for (Agreed agreed : all()) {
       long leftNanos = agreed.arrivedNanos() + MOVE_WAIT_NANOS - System.nanoTime();

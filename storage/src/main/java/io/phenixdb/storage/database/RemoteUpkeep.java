@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Uploads the COLD segments that wait on the local disk, and deletes unused objects. While a store
- * is away they stay on the disk, and are read there. Thread-safe; one thread at a time does it.
+ * is unavailable they stay on the disk, and are read there. Thread-safe; one thread at a time does
+ * it.
  */
 final class RemoteUpkeep {
   private static final Logger LOGGER = LoggerFactory.getLogger(RemoteUpkeep.class);
@@ -37,9 +38,10 @@ final class RemoteUpkeep {
   }
 
   /**
-   * Does all there is to do.
+   * Does all pending work.
    *
-   * @throws DatabaseException 58030 when a store is away; the rest is done with the next call
+   * @throws DatabaseException 58030 when a store is unavailable; the rest is done with the next
+   *     call
    */
   synchronized void run() {
     if (places.isEmpty()) {
@@ -90,7 +92,7 @@ final class RemoteUpkeep {
     }
   }
 
-  /** Begins nothing more: the database is closing, and the next opening goes on. */
+  /** Begins nothing more: the database is closing, and the next opening continues. */
   void stop() {
     closing = true;
   }
@@ -106,7 +108,10 @@ final class RemoteUpkeep {
     return columns;
   }
 
-  /** The same at the end of a statement, which has done its work whether or not a store is away. */
+  /**
+   * The same at the end of a statement, which has done its work whether or not a store is
+   * unavailable.
+   */
   void tryRun() {
     try {
       run();

@@ -50,7 +50,7 @@ final class ReopenableEngine extends ForwardingEngine {
   /**
    * An engine that begins with a database.
    *
-   * @param closing called when it is closed; returns once nobody exchanges any more
+   * @param closing called when it is closed; returns once no exchange is running
    */
   ReopenableEngine(StorageDatabase first, Runnable closing) {
     this.current = new Opening(first);

@@ -41,7 +41,7 @@ final class SegmentCompaction {
   /**
    * A compaction.
    *
-   * @param budget what it may read and write by itself
+   * @param budget the I/O budget for background compaction
    */
   SegmentCompaction(
       DatabaseState state,
@@ -63,12 +63,12 @@ final class SegmentCompaction {
     return replacing.contains(segmentId);
   }
 
-  /** Does what there is to do; returns the number of segments that were replaced. */
+  /** Runs all due compactions; returns the number of segments that were replaced. */
   int run() {
     return run(false);
   }
 
-  /** Does what there is to do as far as the budget allows; the rest waits for the next call. */
+  /** Runs due compactions as far as the budget allows; the rest waits for the next call. */
   int runWithin() {
     return run(true);
   }
@@ -109,7 +109,7 @@ final class SegmentCompaction {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** Replaces segments, unless the store that they are in is away: they can wait. */
+  /** Replaces segments, or defers that while their store is unavailable. */
   private int tryReplace(
       TableStore store, TableDefinition table, Placement placement, List<Segment> chosen) {
     try {

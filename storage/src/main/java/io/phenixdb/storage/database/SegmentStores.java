@@ -103,7 +103,7 @@ final class SegmentStores {
     memory.countSearchIndexes(bytesOfIndexes);
   }
 
-  /** Makes the cache give up what others have taken of its memory. */
+  /** Shrinks the cache by the memory that other consumers have taken. */
   void giveWay() {
     cache.shrink();
   }
@@ -141,8 +141,8 @@ final class SegmentStores {
   }
 
   /**
-   * Forgets what an opening has read to build indexes, unless all of it fits: nobody has asked for
-   * it, and it would keep out what was in use before.
+   * Evicts the blocks that the opening read to build indexes, unless all fit. They would keep the
+   * previous working set out of the cache.
    */
   void endOpening() {
     if (cache.evictedBytes() > 0) {
@@ -182,7 +182,7 @@ final class SegmentStores {
     return places != null && isRemote(segment) && places.isAway(segment.name());
   }
 
-  /** Compares a segment's object with its checksum, where it lies: copies do not count. */
+  /** Verifies the checksum of a segment's object in its store, bypassing cached copies. */
   void verify(Segment segment) {
     RemotePlaces remote = places;
     if (remote == null || segment.tier() != Tier.COLD || !remote.isRemote(segment.name())) {
@@ -192,7 +192,7 @@ final class SegmentStores {
     }
   }
 
-  /** Makes the folder of a tier of one's own. */
+  /** Makes the folder of a user-defined tier. */
   void prepare(TierDefinition tier) {
     if (places == null) {
       throw new DatabaseException(

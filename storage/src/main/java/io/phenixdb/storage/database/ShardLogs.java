@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Recovery of distributed commits: finds the longest prefixes of the shards' logs in which every
  * such commit is complete. What follows an incomplete commit was never visible or acknowledged.
  *
- * @param lastIndexes for the shards whose logs go on beyond their prefix, its last index
+ * @param lastIndexes for the shards whose logs continue beyond their prefix, its last index
  */
 record ShardLogs(Map<Integer, Long> lastIndexes) {
   /** All logs are valid to their ends. */

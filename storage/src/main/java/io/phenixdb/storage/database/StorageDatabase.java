@@ -396,7 +396,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     checkpointer.checkpoint();
   }
 
-  /** Loads what was in memory at the last closing; without background threads nobody else does. */
+  /** Loads the blocks that were cached at the last closing, for use without background threads. */
   void warmUp() {
     boolean more = true;
     while (more) {

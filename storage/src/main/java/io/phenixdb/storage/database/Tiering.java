@@ -80,7 +80,7 @@ final class Tiering {
     return mayWrite() ? ageMoves.applyAsLong(move) : mover.move(move, rows -> {});
   }
 
-  /** Refuses with 2BP01 while rows lie in a tier of one's own. */
+  /** Raises 2BP01 if a user-defined tier holds rows. */
   void requireEmpty(String name) {
     for (TableDefinition table : parts.state().published().catalog().storedTables()) {
       TableStore store = parts.state().table(table.id());

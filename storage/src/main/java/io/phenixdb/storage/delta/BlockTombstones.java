@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * rows that no snapshot can see are removed from it, because their timestamps no longer matter.
  */
 public final class BlockTombstones {
-  /** The end of a row that nobody has ended. */
+  /** The end timestamp of a live row. */
   public static final long NO_END = Long.MAX_VALUE;
 
   /** The end of rows that no snapshot sees. */
@@ -39,7 +39,7 @@ public final class BlockTombstones {
   /** No row ends later. Written before {@link #count}. */
   private long lastEnd;
 
-  /** Nothing has ended yet in a block of so many rows. */
+  /** Nothing has ended yet in a block of this many rows. */
   public BlockTombstones(int rows) {
     this.rows = rows;
   }
@@ -170,7 +170,7 @@ public final class BlockTombstones {
     return true;
   }
 
-  /** Arranges the ends anew for another one; null when too many of them differ. */
+  /** Arranges the ends again for another one; null when too many of them differ. */
   private @Nullable Form withRoomFor(long end, long oldest) {
     Form old = Objects.requireNonNull(form);
     long[] usual = Objects.requireNonNull(ended).clone(); // Those that ended at the common time.

@@ -13,7 +13,7 @@ public final class ChunkFiles {
   private ChunkFiles() {}
 
   /**
-   * Moves columns into a new file. Whoever reads the chunks meanwhile finds the same rows.
+   * Moves columns into a new file. Concurrent readers see the same rows.
    *
    * @param chunks to which no row will be added
    * @throws io.phenixdb.storage.error.DatabaseException 53100 when the disk is full; the chunks are

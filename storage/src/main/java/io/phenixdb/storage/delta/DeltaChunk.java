@@ -23,7 +23,7 @@ public final class DeltaChunk {
   /** Rows of a full chunk; a power of two, and the rows of a segment's block. */
   public static final int ROWS = 4096;
 
-  /** The end of a row that nobody has ended. */
+  /** The end timestamp of a live row. */
   public static final long NO_END = BlockTombstones.NO_END;
 
   private final boolean fullExpected;
@@ -54,8 +54,8 @@ public final class DeltaChunk {
   }
 
   /**
-   * A full chunk over {@value #ROWS} rows that all begin at a timestamp and that nobody changes any
-   * more; it shares the columns' arrays.
+   * A full chunk over {@value #ROWS} rows that all begin at a timestamp and no longer change; it
+   * shares the columns' arrays.
    */
   public static DeltaChunk over(long begin, int[] columnIds, ColumnVector[] source) {
     DeltaChunk chunk = new DeltaChunk(true);
@@ -248,7 +248,7 @@ public final class DeltaChunk {
   }
 
   /**
-   * Gives up the columns in memory for the same ones in a file. Writer only.
+   * Replaces the columns in memory with their copies in a file. Writer only.
    *
    * @param starts what {@link #writeColumns} has returned
    */

@@ -119,7 +119,7 @@ final class GrowingColumn {
     }
   }
 
-  /** The bytes without a tail of more than an eighth that nobody uses. */
+  /** The bytes, trimmed if more than an eighth of the array is unused. */
   private static byte[] trimmed(byte[] bytes, int used) {
     return bytes.length - used > bytes.length / 8 ? Arrays.copyOf(bytes, used) : bytes;
   }
@@ -158,7 +158,7 @@ final class GrowingColumn {
     return Math.max(minRows, capacity(rows));
   }
 
-  /** Makes room for so many rows; the null bitmap grows with them. */
+  /** Makes room for this many rows; the null bitmap grows with them. */
   private void ensureRows(int rows) {
     // Most transactions write one row: room for more is made when a second one comes.
     int capacity = size == 0 && minRows == 0 ? rows : roomFor(rows);

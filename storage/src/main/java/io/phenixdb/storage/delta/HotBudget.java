@@ -19,7 +19,9 @@ public final class HotBudget {
   /** With less of the limit in the delta than this share, freezing it is not worth it. */
   private static final int MIN_FREEZABLE_SHARE = 8;
 
-  /** Who shares the memory is told when the use has grown by this share of the limit. */
+  /**
+   * The other users of the memory are notified when the use has grown by this share of the limit.
+   */
   private static final int TOLD_SHARE = 64;
 
   private static final int KEY_SHARE = 4;
@@ -48,7 +50,7 @@ public final class HotBudget {
   private volatile Runnable growth = () -> {};
   private volatile BooleanSupplier pressure = () -> false;
 
-  /** A budget of so many bytes. */
+  /** A budget of this many bytes. */
   public HotBudget(long limitBytes) {
     this(limitBytes, null);
   }
@@ -86,7 +88,7 @@ public final class HotBudget {
    *
    * @param freezeDelta called whenever the budget is used up, by any thread, which waits for it;
    *     what it is given says whether there is still a need, once others have done the same
-   * @param hurry called before that, so that it is done in the background while writers go on
+   * @param hurry called before that, so that it is done in the background while writers continue
    */
   public void onOverflow(Consumer<BooleanSupplier> freezeDelta, Runnable hurry) {
     freeze = freezeDelta;

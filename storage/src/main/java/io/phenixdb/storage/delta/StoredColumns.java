@@ -41,7 +41,7 @@ public final class StoredColumns {
     this.columns = columns;
   }
 
-  /** Those columns that a table has by now, with the types that they have there. */
+  /** The columns that a table still has, with their current types. */
   public StoredColumns of(TableDefinition table) {
     List<ColumnDefinition> kept = table.columns().stream().filter(this::has).toList();
     int[] keptIds = new int[kept.size()];

@@ -34,8 +34,7 @@ public interface ClusterControl {
   NodeRecovery.Health health();
 
   /**
-   * What became of a transaction, wherever it ran; null when it is so long ago that nobody
-   * remembers.
+   * The outcome of a transaction on any node; null if it is no longer retained.
    *
    * @param id as {@link Transaction#name} told it
    * @throws io.phenixdb.storage.error.DatabaseException 25006 where only the leader can tell, 55000
@@ -67,7 +66,7 @@ public interface ClusterControl {
   /**
    * Runs an action soon after this machine has begun to lead others, each time.
    *
-   * @param action takes the catalog as it was before anybody could write here
+   * @param action takes the catalog as it was before this node accepted writes
    */
   void whenLeading(Consumer<Catalog> action);
 

@@ -14,8 +14,8 @@ public interface EngineMaintenance {
   TableUpkeep upkeep();
 
   /**
-   * Learns how likely edges are to lead on from what was read so far, where graphs say so. A
-   * background thread calls it too.
+   * Learns edge probabilities from the reads so far, for graphs that enable it. A background thread
+   * calls it too.
    *
    * @return how many edges were strengthened
    */
@@ -67,9 +67,9 @@ public interface EngineMaintenance {
 
   /**
    * Hurries the background until a vector index has arranged as many vectors as it holds now, so
-   * that searches no longer rank them one by one. Commits go on meanwhile. Returns earlier when
-   * nobody will do it: the index is dropped, the database closes, or background work fails or is
-   * turned off.
+   * that searches no longer rank them one by one. Commits continue meanwhile. Returns earlier when
+   * the work will not be done: the index is dropped, the database closes, or background work fails
+   * or is turned off.
    */
   void awaitArranged(long indexId, IndexBuildWait wait);
 }

@@ -26,7 +26,7 @@ public interface EngineStatus {
   /** Live segments of all tables, for {@code sys.segments}. */
   List<SegmentInfo> segments();
 
-  /** How the columns of a table are encoded in its segments; rows that lie in none do not count. */
+  /** How the columns of a table are encoded in its segments; rows outside segments do not count. */
   List<ColumnCompression> compression(long tableId);
 
   /**

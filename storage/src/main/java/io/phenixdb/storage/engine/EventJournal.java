@@ -41,7 +41,7 @@ public interface EventJournal {
   /**
    * Gives some commits of some tables to the consumer, with one call for each changed table.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException 55000 also when the commit to go on behind
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 also when the commit to resume after
    *     is not in the feed: changes could be missing
    */
   void changes(FeedRequest request, ChangeConsumer consumer);

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * @param sinceMillis commits before this moment are left out, in milliseconds since 1970
  * @param afterIndex so are this commit and those before it; 0 for none
  * @param kept whether that commit was kept in the database, so that other nodes find it, too
- * @param enough asked behind each commit that is told: whether no more are wanted
+ * @param enough called after each delivered commit; returns whether to stop
  */
 public record FeedRequest(
     Set<Long> tableIds, long sinceMillis, long afterIndex, boolean kept, BooleanSupplier enough) {

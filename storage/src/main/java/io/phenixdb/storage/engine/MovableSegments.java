@@ -19,7 +19,7 @@ public interface MovableSegments {
   /**
    * Moves the rows of some segments, as {@link TierControl#moveTo} does.
    *
-   * @param segmentIds those that were replaced meanwhile are passed over
+   * @param segmentIds those that were replaced meanwhile are skipped
    * @return rows moved
    */
   @MethodId(-1153308560)

@@ -45,7 +45,7 @@ public interface NodeRecovery {
    */
   boolean fetch(String content, Predicate<InputStream> take);
 
-  /** Whether the others could go on without this machine while it copies their database. */
+  /** Whether the others could continue without this node while it copies their database. */
   boolean mayCopy();
 
   /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param compactionBytesPerSecond the most that compaction reads and writes a second, from 64 KiB
  *     on; 0 means no limit
  * @param journal what is remembered of what happens
- * @param learning whether graphs that say so learn the probabilities of their edges from what is
+ * @param learning whether graphs that enable it learn the probabilities of their edges from what is
  *     read
  * @param adaptivePlacement whether rows that are read often are put together
  * @param blockCacheBytes the most that decoded blocks take of the heap, from 64 KiB on; 0 means

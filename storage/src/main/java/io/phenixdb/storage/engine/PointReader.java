@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Without a transaction a read sees every commit acknowledged before it began, and one moment
  * alone; no transaction is begun for it and no snapshot registered. It declines with {@link
  * #UNDECIDED} whatever needs more: then a transaction's {@link TableReader} must be asked. It
- * declines when the catalog is another one by now, when several rows have the key (a secondary
- * index), when a row would have to be fetched from a store in the network, when commits kept coming
- * in between, and when the transaction has written to the table.
+ * declines when the catalog has changed, when several rows have the key (a secondary index), when a
+ * row would have to be fetched from a store in the network, when commits kept coming in between,
+ * and when the transaction has written to the table.
  */
 public interface PointReader {
   /** No row has the key. */
@@ -23,7 +23,7 @@ public interface PointReader {
   /** Nothing is known: ask a transaction. */
   int UNDECIDED = -2;
 
-  /** Whether the engine has opened its database anew, so that another reader is needed. */
+  /** Whether the engine has opened its database again, so that another reader is needed. */
   boolean isOutdated();
 
   /** The tier of the row that the last read has found. */

@@ -20,7 +20,7 @@ public interface SchemaChange {
   /** Follows the work on rows. */
   @FunctionalInterface
   interface Watcher {
-    /** Nobody watches. */
+    /** Has no observer. */
     Watcher NONE = (_, _) -> {};
 
     /** Called after each batch of rows. It cancels the change by throwing. */

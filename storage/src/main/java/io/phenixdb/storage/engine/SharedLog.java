@@ -35,18 +35,18 @@ public interface SharedLog extends AutoCloseable {
    * Appends an entry while this machine leads; called by one thread, which need not wait for the
    * earlier entries. If one of those is lost, so is this.
    *
-   * @return completes once the entry was given to the reader here; fails when nobody can say yet
-   *     whether it ever will be: then nothing else may be appended in this term
+   * @return completes once the entry was delivered to the local reader; fails if its outcome is
+   *     unknown, after which nothing may be appended in this term
    */
   CompletableFuture<?> append(ByteBuffer entry);
 
   /**
-   * Completes once this machine has been given everything that was in the log when this was called;
-   * fails when nobody can say what that is.
+   * Completes once this node has received every entry that the log had at the call; fails if the
+   * end of the log cannot be determined.
    */
   CompletableFuture<?> catchUp();
 
-  /** How this machine gets well again; null where it has to be opened anew by hand. */
+  /** The automatic recovery of this node; null if it must be reopened manually. */
   @Nullable NodeRecovery recovery();
 
   /** What keeps the other shards of this log's database; null if it cannot have any. */
@@ -60,7 +60,7 @@ public interface SharedLog extends AutoCloseable {
    */
   boolean allNodesHave(int revision);
 
-  /** Who leads, as users know it, or an empty text while that is open. */
+  /** The leader's name for users, or an empty text if there is no known leader. */
   String leader();
 
   /** Opens a channel to the leader; null while no other machine is known to lead. */

@@ -27,7 +27,7 @@ public interface StorageEngine
    * @param catalog that the table is of
    * @param keyColumns ordinals of the key's or the index's columns, in its order
    * @param columns ordinals of the columns that are wanted
-   * @param sessionId who reads, for the record of what is read; 0 when unknown
+   * @param sessionId the reading session, for the access log; 0 when unknown
    */
   @Nullable PointReader pointReader(
       Catalog catalog,
@@ -87,7 +87,7 @@ public interface StorageEngine
 
   /**
    * The locks on all shards, or only the requests that wait. Rows and keys are listed only while
-   * somebody waits for them.
+   * they have waiters.
    */
   List<LockInfo> locks(boolean onlyWaiting);
 }

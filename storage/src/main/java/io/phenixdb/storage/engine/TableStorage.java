@@ -31,7 +31,7 @@ public interface TableStorage extends MovableSegments {
    * Segments that would gain little stay as they are.
    *
    * @param columnId of a column whose layout is LONG, DOUBLE or BYTES
-   * @param progress is told the rows so far; may throw to end the work
+   * @param progress receives the rows so far, and may throw to cancel the work
    * @return rows rewritten
    */
   long cluster(int columnId, LongConsumer progress);

@@ -33,14 +33,14 @@ public interface TierControl {
   }
 
   /**
-   * Makes the folder of a tier of one's own, before it is in the catalog.
+   * Makes the folder of a user-defined tier, before it is in the catalog.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 0A000 in memory, 58030 where there can be
    *     no such folder
    */
   void prepareTier(TierDefinition tier);
 
-  /** Refuses with 2BP01 while rows lie in a tier of one's own. */
+  /** Raises 2BP01 if a user-defined tier holds rows. */
   void requireEmptyTier(String name);
 
   /**
@@ -64,7 +64,7 @@ public interface TierControl {
    * Puts rows that are read often into segments of their own, as far as that pays by now, whether
    * {@code adaptive_placement} is on or not. A background thread does it too where it is on.
    *
-   * @return rows that were written anew
+   * @return rows that were rewritten
    */
   long placeByHeat();
 

@@ -140,7 +140,7 @@ public interface Transaction extends AutoCloseable {
   void restoreSnapshot();
 
   /**
-   * Tells that no statement runs. A READ COMMITTED transaction may give up its snapshot until its
+   * Signals that no statement runs. A READ COMMITTED transaction may release its snapshot until its
    * next use.
    */
   @MethodId(1204)
@@ -151,7 +151,7 @@ public interface Transaction extends AutoCloseable {
   default void checkSerializable() {}
 
   /**
-   * Begins anew with what is committed now, and keeps the locks: for a first statement that has
+   * Begins again with what is committed now, and keeps the locks: for a first statement that has
    * waited for a row and found it changed.
    */
   @MethodId(-973670705)
@@ -290,7 +290,7 @@ public interface Transaction extends AutoCloseable {
   long[] insert(TableDefinition table, Batch rows);
 
   /**
-   * Deletes visible rows, once nobody else has them locked.
+   * Deletes visible rows, after waiting for other transactions' locks on them.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
    *     changed one of them, or waiting would have no end
@@ -334,9 +334,9 @@ public interface Transaction extends AutoCloseable {
   boolean claim(TableDefinition table, long rowId, LockStrength strength, boolean wait);
 
   /**
-   * Locks visible rows without writing them: if this transaction writes anything, whoever else
-   * writes one of them meanwhile or has it for writing conflicts with it (40001), and the first to
-   * commit wins. Others may share them.
+   * Locks visible rows without writing them: if this transaction writes anything, another that
+   * writes one of them meanwhile or locks it for writing conflicts with it (40001), and the first
+   * to commit wins. Others may share them.
    */
   @MethodId(1129447559)
   void share(TableDefinition table, long[] rowIds);
@@ -432,7 +432,7 @@ public interface Transaction extends AutoCloseable {
   @MethodId(-1287375896)
   long nextSequenceValues(long sequenceId, int count);
 
-  /** Where a sequence stands now, whoever has moved it. */
+  /** The current position of a sequence, including changes by other transactions. */
   @MethodId(1538542619)
   SequencePlace sequencePlace(long sequenceId);
 
@@ -444,8 +444,7 @@ public interface Transaction extends AutoCloseable {
   void advanceSequence(long sequenceId, long value);
 
   /**
-   * Lets a sequence go on at a value at once, for everybody and whatever becomes of the
-   * transaction.
+   * Sets the value of a sequence at once for all sessions. A rollback does not undo it.
    *
    * @param taken whether the value itself counts as taken, so that the next one follows it
    * @throws io.phenixdb.storage.error.DatabaseException 22003 outside of the sequence's bounds
@@ -454,7 +453,7 @@ public interface Transaction extends AutoCloseable {
   void setSequence(long sequenceId, long value, boolean taken);
 
   /**
-   * Makes a sequence go on with {@code value}; for others from the commit on.
+   * Makes a sequence continue with {@code value}; for others from the commit on.
    *
    * @param value within the sequence's bounds
    */

@@ -4,7 +4,7 @@ package io.phenixdb.storage.engine;
 public enum TransactionOutcome {
   /** It has not ended yet. */
   IN_PROGRESS,
-  /** Its changes are there for good. */
+  /** Its changes are committed. */
   COMMITTED,
   /** It has changed nothing, and never will. */
   ABORTED

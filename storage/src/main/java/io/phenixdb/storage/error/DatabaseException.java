@@ -70,7 +70,7 @@ public final class DatabaseException extends RuntimeException {
     return this;
   }
 
-  /** What it, or the error behind it, is about; null when nobody has said. */
+  /** The object that this error or its cause concerns, or null. */
   public @Nullable ErrorSubject subject() {
     return subject != null || !(getCause() instanceof DatabaseException cause)
         ? subject
@@ -89,10 +89,7 @@ public final class DatabaseException extends RuntimeException {
     return this;
   }
 
-  /**
-   * The five characters that clients are told: those of {@link #state}, unless a routine has chosen
-   * others.
-   */
+  /** The SQLSTATE for clients: that of {@link #state}, unless a routine has chosen another. */
   public String code() {
     if (raisedCode != null) {
       return raisedCode;

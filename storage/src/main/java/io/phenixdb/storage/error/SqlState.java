@@ -82,10 +82,7 @@ public enum SqlState {
   INVALID_SCHEMA_NAME("3F000"),
   SERIALIZATION_FAILURE("40001"),
 
-  /**
-   * A wait that would have had no end. Clients are told the code on which they repeat a
-   * transaction.
-   */
+  /** A deadlock. Clients get the code on which they retry a transaction. */
   DEADLOCK_DETECTED("40001"),
   SYNTAX_ERROR("42601"),
   INVALID_NAME("42602"),

@@ -20,7 +20,7 @@ final class KernelExercise {
   /** The optimizing compiler is asked after fewer; a JVM that has none never gets quicker. */
   private static final int MOST_ROUNDS = 200;
 
-  /** After each round the compiler is given so much more time than after the one before. */
+  /** After each round the compiler is given this much more time than after the one before. */
   private static final long PAUSE_NANOS = 4_000_000;
 
   /** Compiled kernels are quicker than plain loops, the others slower by far more than this. */

@@ -117,7 +117,7 @@ public interface VectorKernels {
    */
   void hadamard(float[] values, int offset, int length);
 
-  /** The largest table entry that keeps sums over so many groups within 16 bits. */
+  /** The largest table entry that keeps sums over this many groups within 16 bits. */
   static int levels(int groups) {
     return Math.min(255, 65_535 / groups);
   }

@@ -17,7 +17,7 @@ final class BatchGroup {
   private @Nullable DatabaseException failure;
 
   /**
-   * A batch that somebody waits for.
+   * A batch with a waiting committer.
    *
    * @param large its records instead of {@code batch} when they are made one by one, else null
    */

@@ -32,8 +32,8 @@ public interface CommitLog extends AutoCloseable {
   CompletableFuture<LogPosition> append(List<LogRecord> batch);
 
   /**
-   * Appends like {@link #append}, but what a single commit asks for, and possibly not before
-   * somebody calls {@link #await} with the future, or appends in another way.
+   * Appends like {@link #append}, with the request of a single commit. The write may be deferred
+   * until {@link #await} is called with the future, or until another append.
    *
    * @param durability when the future completes: stronger or weaker than the log's own setting
    */
@@ -54,7 +54,7 @@ public interface CommitLog extends AutoCloseable {
   }
 
   /**
-   * Writes and syncs what was enqueued, unless somebody else is about to: then it returns at once,
+   * Writes and syncs what was enqueued, unless another thread is about to: then it returns at once,
    * and the futures complete later.
    *
    * @param durability what was asked of {@link #enqueue}
@@ -63,7 +63,7 @@ public interface CommitLog extends AutoCloseable {
 
   /**
    * Allocates disk space for the records that are enqueued next, so that a full disk cannot refuse
-   * them. Nobody else may enqueue in between.
+   * them. No other thread may enqueue in between.
    *
    * @throws DatabaseException 53100 if there is none; nothing was written then
    */
@@ -125,7 +125,7 @@ public interface CommitLog extends AutoCloseable {
     return notLeading() == null;
   }
 
-  /** Why nobody may append at the moment, or null. */
+  /** The reason why appends are currently refused, or null. */
   default @Nullable DatabaseException notLeading() {
     return null;
   }
@@ -145,7 +145,7 @@ public interface CommitLog extends AutoCloseable {
   @Override
   void close();
 
-  /** Who may write. */
+  /** The role of the node, which decides whether it may write. */
   enum Role {
     LEADER,
     FOLLOWER

@@ -27,7 +27,7 @@ record Envelope(LogPosition position, long syncedIndex, LogRecord content) {
   static final int FORMAT_VERSION = 1;
   static final int HEADER_BYTES = 72;
 
-  /** Files grow by so many bytes; each step is durable before a record is written into it. */
+  /** Files grow by this many bytes; each step is durable before a record is written into it. */
   static final int ROOM_BYTES = 1 << 20;
 
   private static final int FLAGS_OFFSET = 7;

@@ -53,9 +53,7 @@ final class GroupWriter {
   private final Condition workCame = queueLock.newCondition();
   private List<BatchGroup.Pending> queue = new ArrayList<>();
 
-  /**
-   * Null while the log is idle. It starts before a batch is queued, when a failure does no harm.
-   */
+  /** Null while the log is idle. It starts before a batch is queued, when a failure is harmless. */
   private @Nullable Thread thread;
 
   /** The bytes for which the file is known to have room behind all that is in the queue. */
@@ -91,8 +89,8 @@ final class GroupWriter {
   }
 
   /**
-   * Puts a batch into the queue; somebody must {@link #await} its future, or {@link #handOver}. The
-   * future is completed once the batch is as durable as asked for, in the order of the queue.
+   * Puts a batch into the queue; the caller must {@link #await} its future, or {@link #handOver}.
+   * The future is completed once the batch is as durable as asked for, in the order of the queue.
    */
   void enqueue(BatchGroup.Pending batch) {
     queueLock.lock();
@@ -176,10 +174,7 @@ final class GroupWriter {
     }
   }
 
-  /**
-   * Writes the queue unless somebody else is writing: then that one, or the thread, goes on with
-   * it.
-   */
+  /** Writes the queue. If another thread is writing, that one or the log's thread takes it over. */
   void advance(Durability durability) {
     if (durability == Durability.ON && Thread.currentThread().isVirtual()) {
       // It would keep its carrier through the sync, and wake everybody else in the carrier's queue.
@@ -381,7 +376,7 @@ final class GroupWriter {
     }
   }
 
-  /** Has the thread sync after so many milliseconds at the latest. */
+  /** Has the thread sync after this many milliseconds at the latest. */
   private void planSync(long millis) {
     long due = System.nanoTime() + millis * 1_000_000;
     queueLock.lock();

@@ -21,7 +21,7 @@ public record LogRecord(
     boolean sealed,
     String schema) {
 
-  /** A record of which nobody needs to know the schema. */
+  /** A record whose schema is irrelevant. */
   public LogRecord(
       LogRecordType type,
       long transactionId,

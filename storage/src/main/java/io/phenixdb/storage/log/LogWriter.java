@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * file's content is unknown.
  */
 final class LogWriter {
-  /** Room is made for so many batches of the size of the one that needs it. */
+  /** Room is made for this many batches of the size of the one that needs it. */
   private static final int MORE_BATCHES = 4;
 
   private static final int STAGING_BYTES = 1 << 18;
@@ -39,7 +39,7 @@ final class LogWriter {
   /** The file's size, in whole steps, that is durable and has zeros behind the records. */
   private long room;
 
-  /** The file goes on up to here, even beyond its usual size. */
+  /** The file continues up to here, even beyond its usual size. */
   private long reservedEnd;
 
   private long zeroed;
@@ -71,7 +71,7 @@ final class LogWriter {
     durableIndex = lastIndex;
   }
 
-  /** Opens the file for the first append; whatever lies behind the last good record is zeroed. */
+  /** Opens the file for the first append; everything after the last valid record is zeroed. */
   private void begin() throws IOException {
     if (startExists) {
       LogFiles.LogFile opened = file;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * to those.
  */
 record ShardedKeyLocks(Branches branches, Router router) {
-  /** Up to so many keys are locked in their given order, even if each needs a message. */
+  /** Up to this many keys are locked in their given order, even if each needs a message. */
   private static final int ORDERED_KEYS = 128;
 
   /** A larger plain insert only publishes its keys where its rows are. */

@@ -144,7 +144,7 @@ public record ColumnSelection(
   }
 
   /**
-   * These columns of rows that lie in any blocks, in the order given.
+   * These columns of rows from any blocks, in the order given.
    *
    * @param blocks the block of each row
    * @param offsets the position of each row in its block
@@ -235,7 +235,7 @@ public record ColumnSelection(
     }
   }
 
-  /** Whether the types alone show that so many rows fit in a batch. */
+  /** Whether the types alone show that this many rows fit in a batch. */
   public boolean fitsInBatch(int rows) {
     for (int column = 0; column < ids.length; column++) {
       if (isMeasured(column)) {

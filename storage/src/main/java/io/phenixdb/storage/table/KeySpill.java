@@ -51,14 +51,14 @@ public final class KeySpill {
     return saved;
   }
 
-  /** Whether the keys of so many more rows do not fit. */
+  /** Whether the keys of this many more rows do not fit. */
   boolean isFull(long moreRows) {
     long more = moreRows * ENTRY_BYTES;
     return files != null && more >= MIN_BYTES && hot.keyBytes() + more > hot.keyLimitBytes();
   }
 
   /**
-   * Whether the keys of so many new rows are too many to be in memory even for a moment.
+   * Whether the keys of this many new rows are too many to be in memory even for a moment.
    *
    * @param spilled whether those of older rows are in files, where a few more are soon sorted
    */

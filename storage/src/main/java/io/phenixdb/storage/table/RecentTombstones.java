@@ -79,7 +79,7 @@ final class RecentTombstones {
   }
 
   /**
-   * The timestamp by which about so many of the rows have ended; the largest if there are fewer.
+   * The timestamp by which about this many of the rows have ended; the largest if there are fewer.
    */
   synchronized long timestampOf(int rows) {
     long count = 0;

@@ -78,7 +78,7 @@ public interface RowBlock {
     return RemoteUse.NONE;
   }
 
-  /** What is known of how its rows are read, or null where nobody counts. */
+  /** The read statistics of its rows, or null if they are not collected. */
   default @Nullable BlockHeat heat() {
     return null;
   }

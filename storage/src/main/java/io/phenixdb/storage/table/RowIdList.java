@@ -12,7 +12,7 @@ public final class RowIdList {
     this(64);
   }
 
-  /** An empty list with room for so many ids. */
+  /** An empty list with room for this many ids. */
   RowIdList(int capacity) {
     ids = new long[capacity];
   }

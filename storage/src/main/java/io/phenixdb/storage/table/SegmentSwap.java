@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replacement of delta chunks and segments by new segments. The new pages and most tombstones
- * are made while commits go on. Only {@link #complete} stops commits, for a time that depends on
+ * are made while commits continue. Only {@link #complete} stops commits, for a time that depends on
  * what they have changed meanwhile. Confined to one thread.
  */
 final class SegmentSwap {

@@ -37,7 +37,7 @@ public final class StoredIndex {
   /** Rows from this id on are left out, because they may still lack their values. */
   private volatile long limit = Long.MAX_VALUE;
 
-  /** How far {@link #build} has come; 0 before its first call. */
+  /** The progress of {@link #build}; 0 before its first call. */
   private long builtBelow;
 
   StoredIndex(IndexColumns columns, boolean hashed, TableStore store, KeySpill spill) {
@@ -63,7 +63,7 @@ public final class StoredIndex {
   }
 
   /**
-   * Indexes the rows that the table has gained since the last call, while commits go on. Only
+   * Indexes the rows that the table has gained since the last call, while commits continue. Only
    * before the table adopts the index.
    *
    * @param read told how many more rows it has read; may throw to cancel

@@ -25,7 +25,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   /** Of a linear congruential generator (Numerical Recipes). */
   private static final int RANDOM_FACTOR = 1_664_525;
 
-  /** Of the number of reads that are passed over, any below 32. */
+  /** Of the number of reads that are skipped, any below 32. */
   private static final int GAP_BITS = 5;
 
   private static final int SAMPLE = 16;
@@ -57,7 +57,7 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   /** Reads since one had to wait for a block. */
   private int hits;
 
-  /** Reads that will be passed over. */
+  /** Reads that will be skipped. */
   private int untold;
 
   private StoredRowReader(
@@ -222,8 +222,8 @@ public final class StoredRowReader implements LongPredicate, LongConsumer {
   }
 
   /**
-   * Counts a read. While all that is read is in memory one read in about {@value #SAMPLE} is told,
-   * for all of them: exact counts are worth their time only where blocks are missing.
+   * Counts a read. While all reads hit the cache, only one in about {@value #SAMPLE} is counted,
+   * with the weight of all. Exact counts pay only when there are cache misses.
    */
   private void count(RowBlock block, int offset) {
     if (untold > 0) {

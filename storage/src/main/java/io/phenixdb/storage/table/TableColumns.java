@@ -73,7 +73,7 @@ public final class TableColumns {
         .toList();
   }
 
-  /** Gives up all columns that are {@link #pending}. */
+  /** Discards all columns that are {@link #pending}. */
   public synchronized void abandonPending(TableDefinition table) {
     pending(table).forEach(column -> abandon(column.id()));
   }
@@ -83,7 +83,7 @@ public final class TableColumns {
     return alteredAt;
   }
 
-  /** Gives up a column that was never committed. */
+  /** Discards a column that was never committed. */
   public synchronized void abandon(int columnId) {
     kept.remove(columnId);
   }
@@ -186,7 +186,7 @@ public final class TableColumns {
     return !everPatched ? 0 : patchedBlocks().mapToLong(RowBlock::rows).sum();
   }
 
-  /** Drops the patches that nobody needs, and returns the segments that have others. */
+  /** Drops obsolete patches, and returns the segments that have others. */
   public synchronized List<Segment> beginCheckpoint(TableDefinition table) {
     TableDefinition written = toWrite(table);
     patchedBlocks().forEach(block -> block.retainPatches(written));

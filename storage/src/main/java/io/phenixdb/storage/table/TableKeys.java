@@ -39,7 +39,9 @@ public final class TableKeys {
   /** Fewer unsorted rows are left to the next reader. */
   private static final int MIN_SORTED_ROWS = 1_024;
 
-  /** While a table is written, an index that is not read sorts at least so many rows at a time. */
+  /**
+   * While a table is written, an index that is not read sorts at least this many rows at a time.
+   */
   private static final int MIN_SORTED_UNREAD_ROWS = 1 << 17;
 
   /** A table that gains more rows between two rounds of maintenance is being loaded. */
@@ -221,7 +223,7 @@ public final class TableKeys {
   }
 
   /**
-   * Sorts new rows, merges runs and removes dead versions, while commits go on. Called by one
+   * Sorts new rows, merges runs and removes dead versions, while commits continue. Called by one
    * thread at a time, which holds a snapshot.
    *
    * @param betweenApplies runs an action of the writer
@@ -314,7 +316,7 @@ public final class TableKeys {
     return spill.files();
   }
 
-  /** Whether the keys of so many new rows are too many to be in memory even for a moment. */
+  /** Whether the keys of this many new rows are too many to be in memory even for a moment. */
   boolean goToFiles(long newRows) {
     boolean spilled = false;
     for (StoredIndex index : indexes) {
@@ -340,8 +342,8 @@ public final class TableKeys {
   }
 
   /**
-   * Does the long part of {@link #store} for a future commit, while other commits go on. The caller
-   * holds a snapshot.
+   * Does the long part of {@link #store} for a future commit, while other commits continue. The
+   * caller holds a snapshot.
    *
    * @param draft the effects of that commit, with provisional row ids
    * @param keys the unique keys whose values are final
@@ -397,7 +399,7 @@ public final class TableKeys {
     return sum;
   }
 
-  /** About how many bytes the hash tables need for so many more rows. */
+  /** About how many bytes the hash tables need for this many more rows. */
   public long growthBytes(long rows) {
     long sum = 0;
     for (StoredIndex index : indexes) {

@@ -190,7 +190,7 @@ public final class TableScan implements BatchCursor {
     }
   }
 
-  /** At most so many slices, evenly spread. */
+  /** At most this many slices, evenly spread. */
   private static List<Slice> spread(List<Slice> slices, int most) {
     if (slices.size() <= most) {
       return slices;
@@ -202,7 +202,10 @@ public final class TableScan implements BatchCursor {
     return some;
   }
 
-  /** What there is to read: of segments that are sorted by a column with a range, that range. */
+  /**
+   * The slices to read. A segment that is sorted by a column with a range contributes only that
+   * range.
+   */
   private List<Slice> slices(TableContents contents) {
     List<Slice> all = new ArrayList<>();
     for (SegmentPlace place : contents.segments()) {

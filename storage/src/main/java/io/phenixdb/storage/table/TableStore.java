@@ -55,7 +55,9 @@ public final class TableStore {
   private volatile long deadRows;
   private final ScanFilters filters = new ScanFilters();
 
-  /** No snapshot is older, now or later; kept by whoever applies commits. */
+  /**
+   * A lower bound of all current and future snapshots, updated by the thread that applies commits.
+   */
   private volatile long oldestSnapshot;
 
   private volatile long frozenBelow = 1;
@@ -72,7 +74,7 @@ public final class TableStore {
   // Guarded by the sequencer.
   private long chunkBytes;
 
-  /** An empty table whose memory nobody limits. */
+  /** An empty table without a memory limit. */
   public TableStore(long tableId) {
     this(tableId, HotBudget.unlimited(), new KeySpill(HotBudget.unlimited(), null));
   }
@@ -116,7 +118,7 @@ public final class TableStore {
     return contents;
   }
 
-  /** Ids below this one are in segments, or gone for good; the delta begins here. */
+  /** Ids below this one are in segments, or gone permanently; the delta begins here. */
   public long frozenBelow() {
     return frozenBelow;
   }
@@ -207,13 +209,13 @@ public final class TableStore {
   }
 
   /**
-   * Where a row lies at a moment; it moves when chunks are frozen and segments are rewritten.
+   * The location of a row, which changes when chunks are frozen and segments are rewritten.
    *
    * @param offset its position in the block
    */
   public record Place(RowBlock block, int offset) {}
 
-  /** Where a committed row lies. */
+  /** The location of a committed row. */
   public Place place(long rowId) {
     Place place = find(rowId);
     if (place == null) {
@@ -223,7 +225,7 @@ public final class TableStore {
     return place;
   }
 
-  /** Where a committed row lies, or null when it is gone. */
+  /** The location of a committed row, or null if it was removed. */
   public @Nullable Place find(long rowId) {
     RowPage page = contents.page(rowId); // once: the next one may have the row elsewhere
     if (page == null) {
@@ -259,7 +261,7 @@ public final class TableStore {
     return columns;
   }
 
-  /** The timestamp up to which a {@link #purge} reports about so many rows. */
+  /** The timestamp up to which a {@link #purge} reports about this many rows. */
   public long purgeLimit(int rows) {
     return recentEnds.timestampOf(rows);
   }
@@ -501,8 +503,8 @@ public final class TableStore {
   }
 
   /**
-   * Does the part of a {@link #swap} that takes time for each row, while commits go on. Until the
-   * result has run there must be no other swap and no {@link #purge}.
+   * Does the part of a {@link #swap} that takes time for each row, while commits continue. Until
+   * the result has run there must be no other swap and no {@link #purge}.
    *
    * @return completes the swap; writer only
    */

@@ -24,9 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Objects as files of a folder.
  *
- * <p>Mapped: each file is mapped once and ranges are views of the mapping, which lives as long as
- * anybody holds a view (an automatic arena: deleting the file pulls nothing away from a reader).
- * Otherwise each range is one read, as an object store in the network would do it.
+ * <p>Mapped: each file is mapped once and ranges are views of the mapping, which lives as long as a
+ * view is referenced (an automatic arena, so deleting the file does not affect readers). Otherwise
+ * each range is one read, as an object store in the network would do it.
  */
 public final class FolderObjectStore implements ObjectStore {
   private static final int COPY_BYTES = 1 << 18;
@@ -53,7 +53,7 @@ public final class FolderObjectStore implements ObjectStore {
   }
 
   /**
-   * Has objects whose names begin with a prefix lie in another folder, which is created.
+   * Stores the objects with a name prefix in another folder, and creates that folder.
    *
    * @param prefix ends with {@code /}; no such object exists
    */

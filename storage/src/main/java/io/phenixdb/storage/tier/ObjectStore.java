@@ -42,14 +42,13 @@ public interface ObjectStore {
   }
 
   /**
-   * Tells what will be read soon, so that a store in the network can send it at once and ahead.
-   * Returns without waiting; what goes wrong is told to whoever reads.
+   * Announces upcoming reads, so that a remote store can prefetch them together. It does not block,
+   * and a failure is reported to the later read.
    */
   default void fetchAhead(String name, List<Span> spans) {}
 
   /**
-   * Forgets copies of parts of an object that are kept nearer, because they are damaged or nobody
-   * is to rely on them.
+   * Discards the cached parts of an object, because they are corrupt or must be bypassed.
    *
    * @return whether there were any
    */

@@ -27,7 +27,7 @@ public interface RemoteStore extends ObjectStore, AutoCloseable {
     return true;
   }
 
-  /** Tells the size of an object that is about to be read, so that nobody needs to ask for it. */
+  /** Announces the size of an object that is about to be read, which saves a request. */
   default void expect(String name, long sizeBytes) {}
 
   /** Whether there is an object; asks for it, not for a list, which may be old. */

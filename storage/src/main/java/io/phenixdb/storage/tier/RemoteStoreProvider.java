@@ -4,7 +4,7 @@ import io.phenixdb.storage.engine.RemoteOptions;
 
 /**
  * Knows one kind of object store; found by {@link java.util.ServiceLoader}. Its constructor and
- * {@link #scheme} do next to nothing: they run when anybody asks for any kind.
+ * {@link #scheme} must be cheap, because they run in every lookup of a provider.
  */
 public interface RemoteStoreProvider {
 

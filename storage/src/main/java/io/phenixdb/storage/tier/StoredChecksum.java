@@ -15,7 +15,7 @@ public final class StoredChecksum {
   }
 
   /**
-   * The same, asking for so many bytes at once.
+   * The same, asking for this many bytes at once.
    *
    * @param chunkBytes large where each request takes its time
    */

@@ -63,7 +63,7 @@ final class AccessTrace {
     sessionId = id;
   }
 
-  /** Committed rows were fetched one by one; own ones, with negative ids, are passed over. */
+  /** Committed rows were fetched one by one; own ones, with negative ids, are skipped. */
   synchronized void fetched(long tableId, long[] rowIds, RowBlock[] blocks, int count) {
     Table table = tables.computeIfAbsent(tableId, id -> new Table());
     for (int i = 0; i < count; i++) {

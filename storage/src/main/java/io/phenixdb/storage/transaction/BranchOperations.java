@@ -174,7 +174,7 @@ public interface BranchOperations {
   long[] receive(TableDefinition table, Batch rows, @Nullable BitSet changed);
 
   /**
-   * Ends row versions that go on in another shard, or copies of rows that shard 0 has ended.
+   * Ends row versions that continue in another shard, or copies of rows that shard 0 has ended.
    *
    * @param removesKeys whether unique keys may disappear from the table
    */

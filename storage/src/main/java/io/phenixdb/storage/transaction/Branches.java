@@ -509,7 +509,7 @@ public final class Branches {
     startAt(access.snapshot(0));
   }
 
-  /** Forgets all work, and goes on at a snapshot. An older one must be pinned by somebody else. */
+  /** Discards all work, and continues at a snapshot. An older snapshot must already be pinned. */
   public void startAt(DatabaseState.Published other) {
     resumePin();
     participation.end();

@@ -38,7 +38,7 @@ final class BulkCommit implements AutoCloseable {
   /** Rows in the heap from which on a commit is large. */
   private static final long MIN_BYTES = 16L << 20;
 
-  /** Other commits wait at most for about so many bytes to be written. */
+  /** Other commits wait at most for about this many bytes to be written. */
   private static final long PIECE_BYTES = 1L << 20;
 
   private final long transactionId;

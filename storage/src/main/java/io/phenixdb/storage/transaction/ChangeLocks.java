@@ -57,7 +57,7 @@ final class ChangeLocks {
     tables.merge(tableId, new TableUse(LockMode.SHARE_ROW_EXCLUSIVE, false), TableUse::and);
   }
 
-  /** Keeps other schema changes out, so that the work on rows is not in vain. */
+  /** Keeps other schema changes out, so that the work on rows is not wasted. */
   void reserve() {
     tables.keySet().forEach(transaction.schemaLocks()::reserve);
     takeObjects();

@@ -29,7 +29,7 @@ public interface ChangePart {
   @MethodId(1411)
   void awaitTables(Map<Long, TableUse> tables);
 
-  /** The same, but it gives up after some time and returns false. */
+  /** The same with a timeout, after which it returns false. */
   @MethodId(1412)
   boolean tryTables(Map<Long, TableUse> tables, long patienceMillis);
 

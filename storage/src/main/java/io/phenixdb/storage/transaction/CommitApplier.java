@@ -80,8 +80,8 @@ final class CommitApplier {
   }
 
   /**
-   * Applies the oldest commit in flight. Whoever calls this may do it for another thread: what goes
-   * wrong is kept for the commit's own thread.
+   * Applies the oldest commit in flight. It may belong to another thread, so a failure is kept for
+   * the commit's own thread.
    */
   private void applyHead() {
     InFlight head = inFlight.element();

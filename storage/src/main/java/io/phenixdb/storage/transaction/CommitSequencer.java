@@ -78,7 +78,7 @@ public final class CommitSequencer {
   private final HeapRoom heapRoom = new HeapRoom();
   private final CommitQueue queue = new CommitQueue();
 
-  /** A sequencer that goes on above a timestamp. */
+  /** A sequencer that continues above a timestamp. */
   public CommitSequencer(
       DatabaseState state, CommitLog log, TimestampSource timestamps, SchemaKeys schemaKeys) {
     this.state = state;
@@ -431,7 +431,7 @@ public final class CommitSequencer {
     }
   }
 
-  /** Chunks before some rows are final; called by whoever applies. */
+  /** Chunks before some rows are final; called by the thread that applies commits. */
   public void aligned(LogPosition position, RowBoundaries boundaries) {
     for (TableStore store : state.tables()) {
       store.alignRowIds(boundaries.nextRowId(store.tableId()));
@@ -440,8 +440,8 @@ public final class CommitSequencer {
   }
 
   /**
-   * Applies what another machine has appended. It gets into the log and into the memory while
-   * nobody can look at the two together.
+   * Applies a commit of another node. The log and the memory are updated atomically with respect to
+   * readers of both.
    *
    * @param write writes it into this machine's log
    * @param effect applies it

@@ -462,7 +462,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     system.sequencer().lockRules().check(this);
   }
 
-  /** Goes on after the snapshot has moved. */
+  /** Continues after the snapshot has moved. */
   void continueWith(CatalogVersion newest) {
     if (newest != writes.base()) {
       writes.rebase(newest);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class ExclusionCheck {
   private static final int FETCHED_ROWS = 2_048;
 
-  /** A search for the neighbours of a row costs about as much as comparing so many rows. */
+  /** A search for the neighbours of a row costs about as much as comparing this many rows. */
   private static final int ROWS_A_SEARCH = 32;
 
   private final TableReader reader;

@@ -187,7 +187,7 @@ final class Exclusions {
     new ExclusionCheck(scope.rows().reader(table), index).check(rowIds, rows);
   }
 
-  /** Checks what a transaction is about to commit against the rows that are committed by now. */
+  /** Checks what a transaction is about to commit against the latest committed rows. */
   static void validate(
       DatabaseState state,
       EngineTransaction transaction,

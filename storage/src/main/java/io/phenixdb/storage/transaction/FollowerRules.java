@@ -15,7 +15,7 @@ import java.util.Set;
 final class FollowerRules {
   private FollowerRules() {}
 
-  /** Whether the writer of a table has told all views that follow it by now. */
+  /** Whether the writer of a table has notified all views that now depend on it. */
   static boolean wereKnown(TableWriteSet own, CatalogVersion latest) {
     List<StaleTable.Follower> followers = latest.followersOf(own.tableId());
     return followers.isEmpty() || own.followers().containsAll(followers);

@@ -24,10 +24,10 @@ final class HeapRoom {
   /** Beside the rows themselves: arrays that grow, an index that splits. */
   private static final long BESIDE_BYTES = 1L << 20;
 
-  /** With so much free beyond what is needed, nothing is tried. */
+  /** With this much free beyond what is needed, nothing is tried. */
   private static final long PLENTY_BYTES = 32L << 20;
 
-  /** With so much free, the next small commits do not ask, because asking locks the heap. */
+  /** With this much free, the next small commits do not ask, because asking locks the heap. */
   private static final long AMPLE_BYTES = 8 * PLENTY_BYTES;
 
   private static final int MAX_UNCHECKED_COMMITS = 15;

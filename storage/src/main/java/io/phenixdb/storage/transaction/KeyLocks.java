@@ -237,7 +237,10 @@ final class KeyLocks {
     }
   }
 
-  /** Publishes rows once nobody is in their way. They are withdrawn during each wait. */
+  /**
+   * Publishes rows once they conflict with no other transaction. They are withdrawn during each
+   * wait.
+   */
   private void publish(Keys keys, int from) {
     PublishedKeys mine = publication(keys);
     boolean canWait = true;

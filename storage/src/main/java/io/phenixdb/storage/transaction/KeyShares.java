@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * they follow a row through updates of other columns. Confined to the transaction's thread.
  *
  * <p>A sharer locks the key, and then looks for a removal or reservation lock on the row that has
- * it. {@link RowLocks} works in the opposite order. Whoever finds the other gives up its own lock
- * while it waits.
+ * it. {@link RowLocks} works in the opposite order. The side that detects the other releases its
+ * own lock while it waits.
  */
 final class KeyShares {
   /** The keys that are locked one by one. Further ones are published. */

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the cases in which a statement cannot go on with its snapshot after a routine has written
- * under a newer one. They raise 40001, so the statement runs again. Confined to the transaction's
- * thread.
+ * Finds the cases in which a statement cannot continue with its snapshot after a routine has
+ * written under a newer one. They raise 40001, so the statement runs again. Confined to the
+ * transaction's thread.
  */
 final class NestedWrites {
   private final WriteSet writes;

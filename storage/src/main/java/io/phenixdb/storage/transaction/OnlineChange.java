@@ -38,7 +38,7 @@ final class OnlineChange implements SchemaChange {
   /** If more rows are committed during the wait for the lock, it catches up again first. */
   private static final int LATE_ROWS = 16_384;
 
-  /** After so many rounds that did not gain on the writers, it locks them out. */
+  /** After this many rounds that did not gain on the writers, it locks them out. */
   private static final int MAX_LOST_ROUNDS = 4;
 
   private final ChangeScope scope;

@@ -35,7 +35,7 @@ final class Participation {
 
   /**
    * Commits the participant and then the transaction. A failure between the two becomes HV000, so
-   * that nobody runs the work again.
+   * that clients do not retry.
    *
    * @return the timestamp of the transaction's commit
    */

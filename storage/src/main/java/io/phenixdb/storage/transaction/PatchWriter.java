@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Stores the values of new columns for committed rows, in small commits of their own. Nobody else
- * reads them until the columns are committed. Confined to the transaction's thread.
+ * Stores the values of new columns for committed rows, in small commits of their own. No other
+ * transaction reads them until the columns are committed. Confined to the transaction's thread.
  */
 final class PatchWriter {
   /** The first revision of the protocol whose nodes can apply patches. */

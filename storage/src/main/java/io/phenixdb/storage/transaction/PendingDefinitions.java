@@ -82,7 +82,7 @@ final class PendingDefinitions {
     }
   }
 
-  /** The indexes that the catalog needs by now. */
+  /** The indexes that the current catalog needs. */
   IndexBuilds planIndexes() {
     indexes.plan(writes.base(), writes.catalog());
 

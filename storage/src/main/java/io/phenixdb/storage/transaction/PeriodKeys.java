@@ -235,7 +235,7 @@ final class PeriodKeys {
     return ForeignKeys.anyNull(values, row) ? List.of() : index.overlapping(values, row);
   }
 
-  /** Checks what a transaction is about to commit against the rows that are committed by now. */
+  /** Checks what a transaction is about to commit against the latest committed rows. */
   static void validate(DatabaseState state, TableWriteSet own, TableDefinition table) {
     ValidTime time = Objects.requireNonNull(table.validTime());
     TableStore store = state.table(own.tableId());

@@ -100,7 +100,7 @@ final class RowChanges {
     return store(table, rows, changed, true);
   }
 
-  /** Ends row versions that go on in another shard, without history or referential actions. */
+  /** Ends row versions that continue in another shard, without history or referential actions. */
   void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
     transaction.schemaLocks().write(table);
     transaction.rowLocks().lockForWrite(table, rowIds, rowIds.length, removesKeys);

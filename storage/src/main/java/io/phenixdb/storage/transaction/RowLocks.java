@@ -26,7 +26,7 @@ final class RowLocks {
   /** More rows are locked in one step. */
   private static final int FEW_ROWS = 256;
 
-  /** A commit records so many explicit locks one by one, and further ones as {@link #ANY_ROW}. */
+  /** A commit records this many explicit locks one by one, and further ones as {@link #ANY_ROW}. */
   private static final int MAX_RECORDED = 65_536;
 
   private static final long ANY_ROW = Long.MAX_VALUE;

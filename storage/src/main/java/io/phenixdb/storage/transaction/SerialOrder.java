@@ -221,7 +221,7 @@ final class SerialOrder {
       }
     }
 
-    /** Nobody records reading a definition, or the parent of a foreign key. */
+    /** Reads of a definition, or of the parent of a foreign key, are not recorded. */
     private static boolean hasUnrecordedReaders(WriteSet writes) {
       return writes.hasCatalogChanges()
           || writes.tables().stream()

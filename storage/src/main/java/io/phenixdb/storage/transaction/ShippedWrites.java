@@ -76,7 +76,7 @@ public final class ShippedWrites {
     return commitTimestamp;
   }
 
-  /** Raises 08007 after such a commit, so that nobody takes the statement for undone. */
+  /** Raises 08007 after such a commit, so that the client does not assume a rollback. */
   void requireUncommitted() {
     if (commitTimestamp != 0) {
       throw new DatabaseException(

@@ -41,8 +41,8 @@ final class StaleSpans {
   }
 
   /**
-   * Those who have committed since the snapshot did not know of the views that this transaction
-   * creates. Called when nobody else can commit.
+   * Transactions that committed since the snapshot did not see the views that this transaction
+   * creates. Called while other commits are excluded.
    *
    * @param written tells the ids of the tables that they have written
    */

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * the transaction's thread, and to the sequencer during the commit.
  */
 final class TableReads {
-  /** Ranges that are told apart; with more of them the whole table counts as read. */
+  /** Ranges that are tracked individually; with more of them the whole table counts as read. */
   private static final int MAX_RANGES = 256;
 
-  /** Keys and index ranges that are told apart after the transaction has ended. */
+  /** Keys and index ranges that are tracked individually after the transaction has ended. */
   private static final int MAX_RETAINED = 1_024;
 
   private final List<KeyReads> keys = new ArrayList<>();

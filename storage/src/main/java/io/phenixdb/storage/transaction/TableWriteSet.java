@@ -208,7 +208,7 @@ final class TableWriteSet {
     return nextOrdinal;
   }
 
-  /** Rows have come whose unique keys another transaction may have brought too. */
+  /** Rows were added whose unique keys may conflict with those of another transaction. */
   void bringsKeys() {
     newKeys = true;
   }

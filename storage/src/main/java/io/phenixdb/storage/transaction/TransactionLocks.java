@@ -112,7 +112,7 @@ final class TransactionLocks {
     table.takeRows(tableId | shardBits, rowIds, rowIds.length, holder(), owner.wait);
   }
 
-  /** Waits for a lock; false when the one who has it is driven by the same caller. */
+  /** Waits for a lock; returns false if its holder belongs to the same caller. */
   boolean take(Claim claim, LockStrength strength) {
     return table.take(translated(claim), holder(), strength.mode(), owner.wait);
   }
@@ -121,7 +121,7 @@ final class TransactionLocks {
    * Locks a table or a catalog object, for all shards of this process.
    *
    * @param yields whether later requests may pass while it waits
-   * @throws DatabaseException 40001 instead of a wait that nobody could cancel
+   * @throws DatabaseException 40001 instead of a wait that could not be cancelled
    */
   void takeWhole(Claim claim, LockMode mode, boolean yields) {
     LockWait waiting = owner.wait == LockWait.SLEEPING ? REFUSING : owner.wait;
@@ -169,7 +169,7 @@ final class TransactionLocks {
     return owner.single;
   }
 
-  /** Locks a row or key, and returns whether the transaction may go on. */
+  /** Locks a row or key, and returns whether the transaction may continue. */
   boolean take(Claim claim, LockStrength strength, Waiting waiting) {
     switch (waiting) {
       case IMPLICIT -> take(claim, strength);
@@ -218,7 +218,7 @@ final class TransactionLocks {
     return table.holds(translated(claim), holder());
   }
 
-  /** Whether nobody else can write or lock rows of a table. */
+  /** Whether no other transaction can write or lock rows of a table. */
   boolean holdsExclusively(long tableId) {
     return table.holds(Claim.ofTable(tableId), holder(), LockMode.ACCESS_EXCLUSIVE);
   }

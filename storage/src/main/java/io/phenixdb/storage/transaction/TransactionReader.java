@@ -116,7 +116,7 @@ final class TransactionReader implements TableReader, LongPredicate {
         .toArray();
   }
 
-  /** Whether a committed row has not been ended by anybody else. */
+  /** Whether a committed row has not been ended by another transaction. */
   boolean standing(long rowId) {
     return store != null && store.standing(rowId);
   }

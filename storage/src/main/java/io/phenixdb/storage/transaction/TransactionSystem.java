@@ -127,8 +127,8 @@ public final class TransactionSystem {
   }
 
   /**
-   * Begins a transaction of the engine itself: nobody records what it reads, or counts it when it
-   * writes nothing.
+   * Begins an internal transaction. Its reads are not recorded, and it is counted only if it
+   * writes.
    */
   public Transaction beginUnrecorded(boolean readOnly) {
     return begin(IsolationLevel.SNAPSHOT, readOnly, false);
@@ -206,7 +206,7 @@ public final class TransactionSystem {
         });
   }
 
-  /** Raises 40001 if a transaction that knows nothing of shards must not go on. */
+  /** Raises 40001 if a transaction that knows nothing of shards must not continue. */
   void requireUnsharded() {
     if (isCoordinated()) {
       throw new DatabaseException(
@@ -332,7 +332,7 @@ public final class TransactionSystem {
   }
 
   /**
-   * Lets go of something at the closing. The sessions of a retired database go on, and may be in
+   * Releases something at the closing. The sessions of a retired database continue, and may be in
    * the middle of reading it: then this waits for their last transaction.
    */
   public void whenUnused(Runnable release) {

@@ -98,7 +98,10 @@ final class UncommittedKeys implements IndexedRows {
     return (int) Math.max(0, fromId - id(chunk, 0));
   }
 
-  /** Whether keys just appended go on ascending; then no other own row has one of them. */
+  /**
+   * Whether the keys just appended still ascend, in which case no other row of the transaction has
+   * one of them.
+   */
   boolean ascend(ColumnVector[] key, int firstOrdinal, int nextOrdinal) {
     if (key.length != 1
         || !(key[0] instanceof LongColumn column)

@@ -2,10 +2,10 @@ package io.phenixdb.storage.transaction;
 
 /** The wait policy of a lock request. */
 enum Waiting {
-  /** It waits. It goes on without the lock where its caller would wait for itself. */
+  /** It waits. It continues without the lock where its caller would wait for itself. */
   IMPLICIT,
-  /** It waits, and never goes on without the lock. */
+  /** It waits, and never continues without the lock. */
   EXPLICIT,
-  /** It gives up. */
+  /** It does not wait. */
   NEVER
 }

@@ -69,7 +69,7 @@ final class WriteSet {
      */
     record Ended(TableWriteSet table, RowIdRuns rows, boolean update, boolean removesKeys)
         implements Operation {
-      /** The rows, made anew each time when they are many. */
+      /** The rows, recreated each time when they are many. */
       long[] rowIds() {
         return rows.toArray();
       }
@@ -81,7 +81,7 @@ final class WriteSet {
     /** The participant has written; it undoes that itself. */
     record WrittenElsewhere() implements Operation {}
 
-    /** A sequence goes on elsewhere; {@code before} is its private state until then, or null. */
+    /** A sequence continues elsewhere; {@code before} is its private state until then, or null. */
     record SequenceRestarted(long sequenceId, @Nullable SequenceState before)
         implements Operation {}
   }
@@ -168,7 +168,7 @@ final class WriteSet {
     return (Operation.CatalogChanged) operations.get(catalogPositions[number]);
   }
 
-  /** Forgets everything, and goes on from a newer catalog. */
+  /** Forgets everything, and continues from a newer catalog. */
   void startAgain(CatalogVersion newer) {
     rollbackTo(0);
     releaseMemory();

@@ -84,7 +84,7 @@ final class WritesInFlight {
   /**
    * Adds a commit.
    *
-   * @param applied whether it has been applied; true for good once it is, and at the latest when a
+   * @param applied whether it has been applied; it stays true once it is, and at the latest when a
    *     snapshot sees the commit
    */
   void add(WriteSet writes, BooleanSupplier applied) {

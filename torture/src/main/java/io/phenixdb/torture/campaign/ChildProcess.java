@@ -97,7 +97,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** The next line, or null when none comes within so many seconds or before its end. */
+  /** The next line, or null when none comes within this many seconds or before its end. */
   public @Nullable String nextLine(long seconds) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (System.nanoTime() < end) {

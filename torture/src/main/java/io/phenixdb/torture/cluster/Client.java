@@ -120,7 +120,7 @@ final class Client {
     return atLeader("a node leads", statement -> (int) number(statement, query) - 1);
   }
 
-  /** Commits so many times; returns the mark that the last commit has left. */
+  /** Commits this many times; returns the mark that the last commit has left. */
   long commit(int times) throws SQLException, InterruptedException {
     long last = marks.get() + times;
     return atLeader(

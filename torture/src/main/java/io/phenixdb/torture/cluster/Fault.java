@@ -11,9 +11,9 @@ enum Fault {
   FROZEN_LONG,
   /** It neither hears the others nor is heard. */
   CUT_OFF,
-  /** It hears nobody, but is heard. */
+  /** It can send, but not receive. */
   DEAF,
-  /** It hears the others, but nobody hears it. */
+  /** It can receive, but not send. */
   MUTE,
   /** It and one other node do not hear each other; the third hears both. */
   CUT_FROM_ONE,
@@ -24,7 +24,7 @@ enum Fault {
   /** Its files cannot be written at all. */
   FULL_COPY_ON_WRITE_DISK,
   SLOW_DISK,
-  /** It is killed, and comes back when the others have let go of the log that it needs. */
+  /** It is killed, and comes back when the others have discarded the log that it needs. */
   DOWN_LONG,
   /** The same, but it runs and is cut off. */
   CUT_OFF_LONG,
@@ -45,7 +45,7 @@ enum Fault {
    */
   REPLIES_LOST;
 
-  /** Whether most nodes are well and reach each other, so that they must go on committing. */
+  /** Whether a majority is healthy and connected, so that commits must continue. */
   boolean leavesMajority() {
     return this != SEVERAL_KILLED && this != ALL_CUT_OFF && this != POWER_CUT;
   }

@@ -165,7 +165,7 @@ final class Laboratory implements AutoCloseable {
     }
   }
 
-  /** Returns when the nodes have logged some words so many times. */
+  /** Returns when the nodes have logged some words this many times. */
   void awaitLogged(String words, long times) throws IOException, InterruptedException {
     long end = System.nanoTime() + Client.PATIENCE_NANOS;
     while (timesLogged(words) < times) {

@@ -68,7 +68,7 @@ public final class NodeListCampaign implements Campaign {
     trial.client().awaitAll();
   }
 
-  /** Changes the nodes until one is listed so many times; returns what another one suffered. */
+  /** Changes the nodes until one is listed this many times; returns what another one suffered. */
   private static Fault change(Trial trial, int node, int listed, String change) throws Exception {
     Random random = trial.random();
     Fault fault = FAULTS.get(random.nextInt(FAULTS.size()));

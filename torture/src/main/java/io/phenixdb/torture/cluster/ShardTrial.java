@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** One case of {@link ShardFaultsCampaign} on a running cluster. Confined to one thread. */
 final class ShardTrial {
-  /** On so many nodes a session appends to the lists. On each other node one reads them. */
+  /** On this many nodes a session appends to the lists. On each other node one reads them. */
   private static final int LIST_WRITERS = 3;
 
   private static final int MIN_FAULT_MILLIS = 1_000;

@@ -66,7 +66,7 @@ final class TornWrite {
     }
   }
 
-  /** An entry is a varint length, so many bytes, and a checksum. */
+  /** An entry is a varint length, this many bytes, and a checksum. */
   private static int entryBytes(byte[] log, int start) {
     int length = 0;
     int at = start;

@@ -14,7 +14,7 @@ import java.util.Random;
  * every node, while the campaign breaks things. Required then:
  *
  * <ul>
- *   <li>every node follows again, without anybody's help;
+ *   <li>every node follows again, without an operator;
  *   <li>no anomaly that the isolation level excludes, and no acknowledged append lost;
  *   <li>no linearizable read that lacks an append which was acknowledged, or read, before it;
  *   <li>the same hash of all rows, and of the tiers of moved rows, on each node, whose files are

@@ -57,7 +57,7 @@ final class DiskFileState {
 
   /**
    * A sync that failed: as on Linux, the pages count as clean afterwards, so that no later sync
-   * writes them, although processes go on reading them.
+   * writes them, although processes continue reading them.
    */
   void failForce() {
     pending.clear();

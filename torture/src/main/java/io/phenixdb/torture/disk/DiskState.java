@@ -79,7 +79,7 @@ final class DiskState {
     return copy;
   }
 
-  /** The disk that somebody finds who looks at it after a crash. */
+  /** The state of the disk after a crash. */
   DiskState crash(Crash crash, Random random) {
     if (crash.equals(Crash.PROCESS)) {
       return copy();

@@ -72,7 +72,7 @@ final class FileContent {
     return Arrays.copyOfRange(bytes, offset, offset + count);
   }
 
-  /** The array itself, which nobody changes from now on. */
+  /** The array itself, which is immutable from now on. */
   byte[] frozen() {
     shared = true;
     return bytes;

@@ -30,7 +30,7 @@ final class FileNames<F> {
     return current;
   }
 
-  /** Gives a name for good. */
+  /** Assigns a name durably. */
   void putDurable(Path name, F file) {
     current.put(name, file);
     durable.put(name, file);

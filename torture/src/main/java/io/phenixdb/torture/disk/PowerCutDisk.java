@@ -78,7 +78,7 @@ public final class PowerCutDisk extends ForwardingDisk {
     }
   }
 
-  /** Takes note of files that somebody has made without this disk. */
+  /** Registers files that were created outside this disk. */
   private void discover(Path folder) throws IOException {
     for (Path path : entries(folder)) {
       if (!isFolder(path)) {

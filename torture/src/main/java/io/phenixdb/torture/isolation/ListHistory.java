@@ -180,7 +180,7 @@ public final class ListHistory {
     LockSupport.parkNanos(HURRY_NANOS / 2);
   }
 
-  /** Holds the writing sessions after their current transactions, or lets them go on. */
+  /** Holds the writing sessions after their current transactions, or lets them continue. */
   public void holdWriters(boolean held) {
     writersHeld = held;
   }
@@ -195,7 +195,7 @@ public final class ListHistory {
     ended = true;
   }
 
-  /** Returns when nobody works on the lists any more. */
+  /** Returns when all work on the lists has ended. */
   public void end() throws InterruptedException {
     abandon();
     for (Thread thread : threads) {

@@ -33,7 +33,7 @@ final class ListSessions {
   /**
    * Sessions on a database.
    *
-   * @param observer is told of each transaction before its commit, as UNKNOWN, and after it
+   * @param observer is notified of each transaction before its commit, as UNKNOWN, and after it
    */
   ListSessions(String url, Level level, long seed, Consumer<ObservedTransaction> observer) {
     this.url = url;

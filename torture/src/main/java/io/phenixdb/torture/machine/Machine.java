@@ -74,7 +74,7 @@ public final class Machine {
     tell();
   }
 
-  /** Has each sync take so much longer. */
+  /** Has each sync take this much longer. */
   public synchronized void setSyncMillis(long millis) throws IOException {
     syncMillis = millis;
     tell();

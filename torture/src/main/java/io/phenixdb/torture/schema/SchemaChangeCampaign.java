@@ -17,7 +17,7 @@ import java.util.Random;
 public final class SchemaChangeCampaign implements Campaign {
   private static final int STEPS = 250;
 
-  /** Every so many steps the data takes one of the ways through storage. */
+  /** Every this many steps the data takes one of the ways through storage. */
   private static final int STEPS_BETWEEN_ROUND_TRIPS = 8;
 
   /** What must change no answer. */

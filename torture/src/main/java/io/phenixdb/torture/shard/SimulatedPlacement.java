@@ -76,7 +76,7 @@ final class SimulatedPlacement {
     return settle();
   }
 
-  /** Stops some nodes for good. A shard elects a new leader if it still has a majority. */
+  /** Stops some nodes permanently. A shard elects a new leader if it still has a majority. */
   Rebalancing lose(Predicate<NodeState> lost) {
     nodes.replaceAll(
         node -> lost.test(node) ? new NodeState(node.id(), node.zone(), true, false, false) : node);

@@ -116,7 +116,7 @@ final class Bank {
     return Set.copyOf(acknowledged);
   }
 
-  /** Goes on from a recovered ledger. */
+  /** Continues from a recovered ledger. */
   void reset(Collection<String> ledger) {
     acknowledged.clear();
     acknowledged.addAll(ledger);

@@ -52,7 +52,7 @@ public final class DyingClientsCampaign implements Campaign {
     run(seed, ROUNDS, work, tally);
   }
 
-  /** Kills the workers of one queue so many times. */
+  /** Kills the workers of one queue this many times. */
   public void run(long seed, int rounds, Path work, Tally tally) throws Exception {
     Random random = new Random(seed);
     Set<Integer> acknowledged = new HashSet<>();

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Required: a folder that a backup was acknowledged for verifies without damage after any crash
  * and restores to the acknowledged state or a later one that was being taken; before the first
  * acknowledgement it may also say that it is no complete backup. A restored directory holds that
- * state or is no database. After a fault the database goes on, and the next backup into the same
+ * state or is no database. After a fault the database continues, and the next backup into the same
  * folder succeeds.
  */
 public final class BackupCampaign implements Campaign {
@@ -180,7 +180,7 @@ public final class BackupCampaign implements Campaign {
       }
     }
 
-    /** The backup as whoever has its keys reads it, if it is encrypted. */
+    /** The backup, decrypted if it is encrypted. */
     private static Encryption readable(SimulatedDisk left) {
       return Encryption.found(left, BACKUP, "", false);
     }

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One bit or byte of a closed or crashed database changes, or two pages of a file change places.
  *
- * <p>Required: either the opening or the check says so (XX001, or 0A000 when the damage looks like
- * a newer format), naming the file; or every answer is as before. The last batch of a log that was
- * not closed is the one exception, which docs/formats/commit-log.md explains: damage there cannot
- * be told from a torn write.
+ * <p>Required: either the opening or the check reports it (XX001, or 0A000 when the damage looks
+ * like a newer format), naming the file; or every answer is as before. The last batch of a log that
+ * was not closed is the one exception, which docs/formats/commit-log.md explains: damage there
+ * cannot be told from a torn write.
  */
 public final class BitRotCampaign implements Campaign {
   private static final int FAULTS_A_CASE = 120;
@@ -47,7 +47,7 @@ public final class BitRotCampaign implements Campaign {
   }
 
   /**
-   * Damages a database so many times, each time from the undamaged one.
+   * Damages a database this many times, each time from the undamaged one.
    *
    * @param encryptionKey a file of master keys for an encrypted database; empty for a plain one
    */

@@ -192,7 +192,7 @@ public final class JournalCampaign implements Campaign {
       }
     }
 
-    /** What a killed process leaves behind goes on; the process itself is of no interest. */
+    /** Continues with the files that a killed process would leave. */
     private void crash() throws IOException {
       Path killed = directory();
       crashes++;

@@ -48,7 +48,7 @@ public final class KillCampaign implements Campaign {
     run(seed, KILLS_A_CASE, work, tally);
   }
 
-  /** Kills the writer of one database so many times. */
+  /** Kills the writer of one database this many times. */
   public void run(long seed, int kills, Path work, Tally tally) throws Exception {
     Random random = new Random(seed);
     Acknowledged acknowledged = new Acknowledged();

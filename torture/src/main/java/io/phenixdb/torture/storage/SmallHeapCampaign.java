@@ -33,7 +33,7 @@ public final class SmallHeapCampaign implements Campaign {
     run(seed, STEPS, work, tally);
   }
 
-  /** Runs a process for so many steps. */
+  /** Runs a process for this many steps. */
   public void run(long seed, int steps, Path work, Tally tally) throws Exception {
     Random random = new Random(seed);
     int megabytes = HEAP_MEGABYTES[random.nextInt(HEAP_MEGABYTES.length)];

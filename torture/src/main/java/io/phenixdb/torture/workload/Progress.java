@@ -5,7 +5,7 @@ import io.phenixdb.torture.disk.DiskMark;
 /** Receives the progress of a workload. */
 @FunctionalInterface
 public interface Progress {
-  /** Tells nobody. */
+  /** Discards all reports. */
   Progress NOBODY = mark -> {};
 
   /** A commit begins, was acknowledged, or became safe whatever happens. */

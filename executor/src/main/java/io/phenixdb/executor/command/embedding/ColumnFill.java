@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * Fills one column, each row in a transaction of its own, so that a writer waits for no more than a
  * commit. One thread works; {@link #status} is for any.
  *
- * <p>A row that fails is passed over, and keeps no other waiting. After {@link #FAILURES_IN_A_ROW}
- * the model is taken to be away, and nothing is tried for a while. That while, and the one after
- * which the rows that were passed over are tried again, doubles from a second to a minute.
+ * <p>A row that fails is skipped, and delays no other. After {@link #FAILURES_IN_A_ROW} the model
+ * is taken to be away, and nothing is tried for a while. That pause, and the one before skipped
+ * rows are retried, doubles from a second to a minute.
  */
 final class ColumnFill {
   private static final Logger LOGGER = LoggerFactory.getLogger(ColumnFill.class);
@@ -38,7 +38,7 @@ final class ColumnFill {
   /** The version of the table in which nothing was left to do. */
   private long doneVersion = TableReader.NO_VERSION;
 
-  /** Waiting rows that were passed over; they come before those that were not tried. */
+  /** Waiting rows that were skipped; they come before those that were not tried. */
   private long passed;
 
   private boolean paused;

@@ -37,7 +37,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
   private record Key(long tableId, int columnId, String column) {}
 
   /**
-   * A backlog that nobody works on yet.
+   * A backlog whose worker has not started.
    *
    * @param sessions begins sessions that may change every row
    */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * came once.
  *
  * <p>The formula wants rows drawn from the whole table, yet these come from some blocks. Where
- * equal values lie together, as in a column by which rows arrive in order, it holds for the rows of
+ * equal values are adjacent, as in a column by which rows arrive in order, it holds for the rows of
  * these blocks, and other blocks have other values.
  */
 final class ColumnSample {
@@ -39,7 +39,7 @@ final class ColumnSample {
   private static final int MAX_COMMON = 32;
   private static final int MAX_BOUND_BYTES = ColumnStatistics.MAX_VALUE_BYTES;
 
-  /** A value is common when it comes so many times as often as the average. */
+  /** A value is common when it occurs this many times as often as the average. */
   private static final double COMMON_FACTOR = 1.25;
 
   private static final int MIN_COMMON_COUNT = 8;

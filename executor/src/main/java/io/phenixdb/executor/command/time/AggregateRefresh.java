@@ -164,7 +164,7 @@ public final class AggregateRefresh {
 
   /**
    * Rows that the transaction has inserted into the source get their ids when it commits, and would
-   * be added a second time then: their buckets stay stale, to be computed anew.
+   * be added a second time then: their buckets stay stale, to be recomputed.
    */
   private static List<@Nullable Long[]> ofOwnRows(
       TableDefinition view, TableDefinition stale, Transaction transaction) {

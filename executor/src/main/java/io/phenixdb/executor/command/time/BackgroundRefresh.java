@@ -48,7 +48,7 @@ public final class BackgroundRefresh {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final int MANY_SPANS = 10_000;
 
-  /** Somebody else is at work, or another node leads: nothing that needs an operator. */
+  /** Transient errors that need no operator: concurrent work, or another node is the leader. */
   private static final Set<SqlState> PASSING =
       Set.of(
           SqlState.SERIALIZATION_FAILURE,
@@ -62,7 +62,7 @@ public final class BackgroundRefresh {
   /** The last refresh of a view; {@code error} is null unless it has failed. */
   private record Attempt(Instant ended, Duration leastPause, @Nullable String error) {}
 
-  /** Refreshes the views of a database when a clock says so. */
+  /** Refreshes the views of a database on a schedule. */
   public BackgroundRefresh(StorageEngine engine, Clock clock) {
     this.engine = engine;
     this.clock = clock;

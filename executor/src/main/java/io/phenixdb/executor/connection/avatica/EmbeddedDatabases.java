@@ -144,7 +144,7 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
         .strip();
   }
 
-  /** Whoever opens a directory first decides for all its connections. */
+  /** The first connection to a directory sets the durability for all others. */
   private static Durability durability(ConnectionUrl.Directory directory) {
     String name = ConnectionProperty.SYNCHRONOUS_COMMIT.propertyName();
     String value = directory.properties().getOrDefault(name, "on");

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * waits for its connection's lock, but for cancel, progress and ping.
  */
 public final class FrameService {
-  /** Rows in one response end when they take so many bytes. */
+  /** Rows in one response end when they take this many bytes. */
   static final int FRAME_BYTES = 4 << 20;
 
   private static final long NO_COUNT = -1;

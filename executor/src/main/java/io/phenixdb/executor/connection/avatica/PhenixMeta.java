@@ -56,7 +56,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   /**
-   * The {@code Meta} of a database that somebody else owns.
+   * The {@code Meta} of a database that the caller owns.
    *
    * @param rule whose connections need a login
    * @param limits what connections may take
@@ -158,7 +158,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     }
   }
 
-  /** Who may open connections. */
+  /** The authentication of new connections. */
   public Login login() {
     return login;
   }

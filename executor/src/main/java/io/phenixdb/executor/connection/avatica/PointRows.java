@@ -62,7 +62,7 @@ final class PointRows implements SingleRowQuery {
     }
   }
 
-  /** The statement has been planned anew, or runs for the first time. */
+  /** The statement has been replanned, or runs for the first time. */
   private void adapt(List<ResultColumn> wanted) {
     ResultColumns result = describe.apply(wanted);
     columns = new @Nullable ColumnVector[wanted.size()];
@@ -82,7 +82,7 @@ final class PointRows implements SingleRowQuery {
     return single;
   }
 
-  /** A cursor over one row that lies in somebody else's columns. */
+  /** A cursor over one row of columns that it does not own. */
   private static final class Row extends RowCursor {
     private final BatchColumn[] sources;
 

@@ -251,7 +251,7 @@ abstract class StandardMeta extends MetaImpl implements ProtobufMeta {
     }
   }
 
-  /** Results cannot be had again: a client that lost one runs its statement anew. */
+  /** Results cannot be resumed: a client that lost one runs its statement again. */
   @Override
   public boolean syncResults(StatementHandle handle, QueryState state, long offset) {
     return false;

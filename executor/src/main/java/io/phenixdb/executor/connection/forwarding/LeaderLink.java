@@ -60,7 +60,7 @@ final class LeaderLink implements NodeChannel.Receiver, AutoCloseable {
     return Objects.requireNonNull(channel);
   }
 
-  /** Whether it is open, and leads to the node that leads by now. */
+  /** Whether it is open and connected to the current leader. */
   boolean isCurrent() {
     return channel().isCurrent();
   }

@@ -13,7 +13,7 @@ public final class Inbox {
   /** Notifications that wait at most; a session that leaves more hears of no other. */
   static final int CAPACITY = 10_000;
 
-  /** How often who waits is asked whether to go on. */
+  /** The interval at which a waiter checks for cancellation. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ReentrantLock lock = new ReentrantLock();

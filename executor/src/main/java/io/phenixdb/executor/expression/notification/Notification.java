@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param channel its name, as {@link #requireChannel} allows
  * @param payload a text of less than {@value #MAX_PAYLOAD_BYTES} bytes, or empty
- * @param sessionId who has sent it
+ * @param sessionId the sender
  */
 public record Notification(String channel, String payload, long sessionId) {
   private static final int MAX_CHANNEL_BYTES = 63;

@@ -99,7 +99,7 @@ public final class FileImport {
     return text(copy, format, context, inserters).run(source.text(copy.columns().size()));
   }
 
-  /** Inserts all rows; {@code total} is their number, or negative when nobody knows. */
+  /** Inserts all rows; {@code total} is their number, or negative when unknown. */
   private static long insert(
       BatchCursor rows, BatchInserter inserter, String name, long total, CommandContext context) {
     long read = 0;

@@ -1,7 +1,6 @@
 /**
- * COPY, and files in queries: the kinds of files that there are, finding those that a statement
- * means, and their rows into tables and out of them. Uses {@code file}, {@code session}, {@code
- * operator} and {@code value}.
+ * COPY and files in queries: the file formats, the resolution of paths, and the import and export
+ * of rows. Uses {@code file}, {@code session}, {@code operator} and {@code value}.
  *
  * <p>Internal: not part of the public API.
  */

@@ -35,7 +35,7 @@ final class GraphmlRows implements FileRows {
   private final Map<String, Key> keys = new LinkedHashMap<>();
   private final Map<String, String> defaults = new HashMap<>();
 
-  /** The texts of the element at hand by the names of its columns. */
+  /** The texts of the current element, by column name. */
   private Map<String, String> row = Map.of();
 
   /**

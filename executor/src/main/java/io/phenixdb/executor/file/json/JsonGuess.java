@@ -67,7 +67,7 @@ final class JsonGuess {
     return text && !type().isCharacter() ? texts.order() : null;
   }
 
-  /** Texts are dates when nobody could read them otherwise; numbers in quotes stay texts. */
+  /** Texts are dates only if that is unambiguous. Quoted numbers stay texts. */
   private DataType textType() {
     DataType type = texts.type('.');
     boolean moment =

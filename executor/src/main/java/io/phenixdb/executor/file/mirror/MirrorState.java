@@ -21,11 +21,11 @@ record MirrorState(
     List<Replaced> replaced) {
   static final long FORMAT = 1;
 
-  /** How long whoever reads a snapshot can go on with it. */
+  /** How long a snapshot stays readable after it is replaced. */
   static final Duration GRACE = Duration.ofHours(1);
 
   /**
-   * An object that goes when nobody can be reading it any more.
+   * An object that is deleted once it can have no more readers.
    *
    * @param name in the folder of the mirror
    * @param atMillis when it was replaced

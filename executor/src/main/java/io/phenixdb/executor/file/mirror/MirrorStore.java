@@ -107,7 +107,7 @@ final class MirrorStore {
     return first != null && first.contains(state.place().mirrorId());
   }
 
-  /** Whether somebody has deleted the mirror, so that it can begin anew. */
+  /** Whether the mirror was deleted externally, so that it can be recreated. */
   boolean isGone() {
     return state.current().number() > 0 && !store.exists(name(MirrorVersion.metadataPath(1)));
   }
@@ -136,8 +136,8 @@ final class MirrorStore {
   /**
    * Stores what was planned, if anything was.
    *
-   * @throws DatabaseException 58030 while the store is away, 55006 when the place is another
-   *     database's by now
+   * @throws DatabaseException 58030 while the store is unavailable, 55006 when another database has
+   *     taken over the location
    */
   void finish() {
     MirrorVersion next = state.next();
@@ -181,7 +181,7 @@ final class MirrorStore {
     }
   }
 
-  /** Takes back what was stored for a version that nobody will see. */
+  /** Deletes the objects of a version that will never be published. */
   private void giveUp(MirrorVersion next) {
     Set<String> needed = new HashSet<>(state.current().objects());
     needed.add(next.metadataPath()); // This one is of others.
@@ -213,7 +213,7 @@ final class MirrorStore {
     }
   }
 
-  /** Deletes the whole mirror, unless it is another database's by now. */
+  /** Deletes the whole mirror, unless another database has taken it over. */
   void remove() {
     if (state.current().number() > 0 && !isOvertaken()) {
       Set<String> objects = new HashSet<>(state.current().objects());

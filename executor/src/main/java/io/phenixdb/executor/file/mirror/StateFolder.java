@@ -108,7 +108,7 @@ final class StateFolder {
     replace(folder.resolve(name + ROWS), bytes.toByteArray());
   }
 
-  /** Where a data file lies until it is stored. */
+  /** The local path of a data file until it is stored. */
   Path waiting(String name) {
     return folder.resolve(name + ".parquet");
   }

@@ -42,7 +42,7 @@ public final class TierMirrors implements AutoCloseable {
   private static final String TASK = "mirrors";
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
-  /** A mirror takes one part in so many of the time at most. */
+  /** The reciprocal of the largest share of the time that a mirror may take. */
   private static final int REST = 10;
 
   private static final long WAIT_MILLIS = 100;
@@ -51,7 +51,7 @@ public final class TierMirrors implements AutoCloseable {
   private final Clock clock;
   private final Disk disk = new LocalDisk();
 
-  /** Where what is known of mirrors lies; null for databases that have no tiers of their own. */
+  /** The folder for the state of mirrors; null for databases without user-defined tiers. */
   private final @Nullable Path folder;
 
   private final Map<Key, Known> known = new ConcurrentHashMap<>();
@@ -79,7 +79,7 @@ public final class TierMirrors implements AutoCloseable {
   /**
    * What the last run found.
    *
-   * @param rows where they lay, or null when the mirror lags behind
+   * @param rows their locations, or null when the mirror lags behind
    * @param restMillis when its turn comes again at the earliest, in milliseconds since 1970
    * @param dueMillis when it has something to delete
    */
@@ -89,7 +89,7 @@ public final class TierMirrors implements AutoCloseable {
       long dueMillis,
       @Nullable MirrorStatus status) {}
 
-  /** The mirrors of an engine, which nobody looks after yet. */
+  /** The mirrors of an engine, whose maintenance has not started. */
   public TierMirrors(StorageEngine engine, Clock clock, boolean readOnly) {
     this.engine = engine;
     this.clock = clock;
@@ -121,8 +121,8 @@ public final class TierMirrors implements AutoCloseable {
   }
 
   /**
-   * Brings mirrors up to date; those that cannot be say so in their status. Those in stores are
-   * left to the thread, if there is one, which takes them up at once.
+   * Updates the mirrors, and records failures in their status. Those in object stores are handed to
+   * the background thread, if there is one.
    *
    * @param stillWanted called again and again; ends the work with what it throws
    */
@@ -232,7 +232,7 @@ public final class TierMirrors implements AutoCloseable {
       this.check = check;
     }
 
-    /** Does what there is to do, given where the rows lie now. */
+    /** Updates the mirror for the current locations of the rows. */
     void take(List<Object> rows, boolean atOnce) {
       Known last = known.get(key);
       long began = clock.millis();
@@ -246,7 +246,7 @@ public final class TierMirrors implements AutoCloseable {
       }
     }
 
-    /** Nothing plain is to appear because somebody has forgotten the mirror. */
+    /** Prevents a forgotten mirror from writing plaintext. */
     private void requireAgreement() {
       if (ofEncrypted() && !tier.plainMirror()) {
         throw new DatabaseException(
@@ -343,7 +343,7 @@ public final class TierMirrors implements AutoCloseable {
     }
   }
 
-  /** How the mirrors are that there are in a catalog, or should be. */
+  /** The status of each mirror that a catalog defines. */
   public List<MirrorStatus> statuses(Catalog catalog) {
     Path all = folder;
     List<MirrorStatus> statuses = new ArrayList<>();
@@ -384,7 +384,7 @@ public final class TierMirrors implements AutoCloseable {
     return (now - oldest) / 1_000.0;
   }
 
-  /** Ends the thread; what it was about goes on with the next opening. */
+  /** Ends the thread. Unfinished work resumes at the next opening. */
   @Override
   public void close() {
     scheduler.close();

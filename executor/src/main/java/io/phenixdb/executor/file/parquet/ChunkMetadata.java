@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param values how many, NULLs and empty lists included
  * @param nulls how many of them are NULLs or empty lists
  * @param uncompressedBytes of the pages with their headers
- * @param compressedBytes the same as they lie in the file
+ * @param compressedBytes the same as stored in the file
  * @param extremes of its values, or null where they are not known
  */
 record ChunkMetadata(
@@ -48,7 +48,7 @@ record ChunkMetadata(
     out.end().end().end();
   }
 
-  /** A number as it lies in the pages. */
+  /** A number in the plain encoding of pages. */
   private byte[] plain(long value) {
     ByteWriter bytes = new ByteWriter(Long.BYTES);
     if (column.leaf().physical() == PhysicalType.INT32) {

@@ -81,7 +81,7 @@ final class PageHeader {
     return compressed;
   }
 
-  /** Whether its numbers are possible for a page of which so many bytes are left. */
+  /** Whether its numbers are possible for a page of which this many bytes are left. */
   boolean fits(long left) {
     return values >= 0
         && levelBytes >= 0

@@ -5,7 +5,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Reads structures in Thrift's compact protocol, as far as page headers need it: whole numbers and
- * structures; everything else is passed over. Bytes that are no such structure end in a {@link
+ * structures; everything else is skipped. Bytes that are no such structure end in a {@link
  * java.nio.BufferUnderflowException} or an {@link IllegalArgumentException}. Confined to one
  * thread.
  */

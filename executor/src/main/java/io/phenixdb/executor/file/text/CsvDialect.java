@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param quote around fields that hold a delimiter, a quote or a line end
  * @param escape before a quote that belongs to the field; the quote itself for doubled quotes
  * @param nullTexts what fields without quotes hold for NULL
- * @param comment what lines that are passed over begin with
+ * @param comment the prefix of comment lines
  * @param skipsBlanks whether blanks behind a delimiter belong to no field; with a blank as the
  *     delimiter several of them are one
  */

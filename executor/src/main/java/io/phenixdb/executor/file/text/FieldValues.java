@@ -14,7 +14,7 @@ public final class FieldValues {
   private final boolean plain;
   private final boolean takesNumbers;
 
-  /** A field of up to so many characters is a value as it stands; -1 where none is. */
+  /** A field of up to this many characters is a value as it stands; -1 where none is. */
   private final int longestText;
 
   /** Values of a column. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class OnError {
   private OnError() {}
 
-  /** Whether records are passed over; 22023 for a text that says neither. */
+  /** Whether records are skipped; 22023 for a text that says neither. */
   public static boolean skips(@Nullable String text) {
     return switch (text == null ? "stop" : text.toLowerCase(Locale.ROOT)) {
       case "stop", "false" -> false;

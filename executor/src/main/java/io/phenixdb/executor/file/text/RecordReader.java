@@ -7,8 +7,8 @@ public interface RecordReader extends AutoCloseable {
    * Goes to the next record.
    *
    * @return false at the end
-   * @throws io.phenixdb.storage.error.DatabaseException 22P04 for a record that cannot be read;
-   *     when {@link #isComplete} says so, the next one can
+   * @throws io.phenixdb.storage.error.DatabaseException 22P04 for a record that cannot be read; the
+   *     next one can be read if {@link #isComplete} is true
    */
   boolean next();
 

@@ -4,7 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts the records that were passed over, and keeps why the first ones were. One thread's. */
+/** Counts skipped records, and keeps the errors of the first ones. Confined to one thread. */
 public final class SkippedRecords {
   private static final int SHOWN = 5;
 

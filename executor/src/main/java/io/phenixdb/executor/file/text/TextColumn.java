@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param field position of its field in the records; {@link #NO_FIELD} for a column of NULLs
  * @param found whether the type was found from the first rows, so that a text for a missing value
  *     is one here too
- * @param unclear a date of the column that nobody can read for sure, or null
+ * @param unclear an ambiguous date of the column, or null
  */
 public record TextColumn(
     String name,

@@ -23,7 +23,7 @@ public final class TextRecord {
 
   private static final int SHOWN_CHARACTERS = 60;
 
-  /** A number of so many characters fits a long. */
+  /** A number of this many characters fits a long. */
   private static final int MAX_NUMBER_CHARACTERS = 18;
 
   private final Reader reader;
@@ -317,7 +317,7 @@ public final class TextRecord {
   }
 
   /**
-   * Leaves the record, and has at least so many characters ahead in the buffer if there are any.
+   * Leaves the record, and has at least this many characters ahead in the buffer if there are any.
    */
   void readAhead(int count) {
     beginRecord();

@@ -41,7 +41,7 @@ public final class TimestampStyle {
           "(?i)%-?[a-z%]|YYYY|YY|MONTH|MON|MMMM|MMM|MM|MI|DD|HH24|HH12|HH|SS|US|MS|F+|AM|PM|TZ|.",
           Pattern.DOTALL);
 
-  /** Years of two digits lie in the hundred that begin here, as in PostgreSQL. */
+  /** Two-digit years fall in the hundred years that begin here, as in PostgreSQL. */
   private static final LocalDate FIRST_SHORT_YEAR = LocalDate.of(1970, 1, 1);
 
   private enum Order {

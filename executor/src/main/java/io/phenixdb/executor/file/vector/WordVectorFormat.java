@@ -23,7 +23,7 @@ import java.util.Set;
 
 /**
  * Words with their vectors, as GloVe, fastText and word2vec write them: a line has a word, then its
- * numbers, with blanks between. A first line that counts words and numbers is passed over.
+ * numbers, with blanks between. A first line that counts words and numbers is skipped.
  */
 public final class WordVectorFormat implements FileFormat {
 

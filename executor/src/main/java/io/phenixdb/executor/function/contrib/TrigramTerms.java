@@ -56,7 +56,7 @@ public final class TrigramTerms {
   }
 
   /**
-   * Folds the case of each character by itself, so that a part of a text folds as it does there.
+   * Folds the case of each character separately, so that a part of a text folds as it does there.
    */
   private static String folded(String text) {
     StringBuilder folded = new StringBuilder(text.length());

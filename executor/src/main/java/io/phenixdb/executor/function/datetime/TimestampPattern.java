@@ -52,7 +52,7 @@ final class TimestampPattern {
     this.format = format;
   }
 
-  /** A wall clock and how far it is from UTC, where the text says so. */
+  /** A local time, with its offset from UTC if the text has one. */
   record Moment(LocalDateTime local, @Nullable ZoneOffset offset) {}
 
   /** The moment that a text names; 22007 when it does not fit the format, 22008 for no moment. */

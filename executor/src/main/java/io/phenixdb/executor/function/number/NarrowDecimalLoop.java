@@ -40,8 +40,8 @@ final class NarrowDecimalLoop {
   /**
    * The results, or null when they may not fit. Rows that are NULL count as well.
    *
-   * @param spare an operand that nobody else has and that may be written over, or null: fresh
-   *     memory costs more than the arithmetic
+   * @param spare an unshared operand that may be overwritten, or null: fresh memory costs more than
+   *     the arithmetic
    */
   @Nullable LongColumn evaluate(
       LongColumn left, LongColumn right, long @Nullable [] nulls, @Nullable LongColumn spare) {

@@ -15,7 +15,7 @@ public final class NumericArithmetic {
   /** The largest scale that is chosen for an inexact result. */
   static final int MAX_CHOSEN_SCALE = 1_000;
 
-  /** PostgreSQL estimates the sizes of results in groups of so many digits. */
+  /** PostgreSQL estimates the sizes of results in groups of this many digits. */
   static final int GROUP_DIGITS = 4;
 
   private NumericArithmetic() {}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Regex {
   private static final int MAX_PATTERN_LENGTH = 100_000;
 
-  /** Compiling for ASCII texts costs about as much as so many searches. */
+  /** Compiling for ASCII texts costs about as much as this many searches. */
   static final int SEARCHES_BEFORE_COMPILING = 16;
 
   private final Function<CharSequence, RegexSearch.Engine> engines;

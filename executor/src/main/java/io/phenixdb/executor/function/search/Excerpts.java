@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * shortest spans that match the query. Without a cover, the excerpt is the start of the document.
  */
 record Excerpts(HeadlineText text, int minWords, int maxWords, Runnable checkCancelled) {
-  /** A cover may be so many times longer than an excerpt. */
+  /** A cover may be this many times longer than an excerpt. */
   private static final long COVER_FACTOR = 5;
 
   private static final int MIN_COVER_LIMIT = 50;

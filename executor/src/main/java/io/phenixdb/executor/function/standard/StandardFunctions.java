@@ -103,7 +103,7 @@ public final class StandardFunctions {
     return DateTimes.local(DateTimes.finite(args.longAt(0, row)));
   }
 
-  /** A call whose arguments are a seed, which may be missing, and so many bounds. */
+  /** A call whose arguments are a seed, which may be missing, and this many bounds. */
   private static BoxedFunction random(int bounds) {
     AtomicReference<@Nullable Random> seeded = new AtomicReference<>();
     return (args, row) -> {

@@ -144,7 +144,7 @@ final class FormatFunction {
     return (int) number;
   }
 
-  /** An argument as text; places without a position go on behind it. */
+  /** An argument as text; places without a position continue behind it. */
   private @Nullable String value(int argument) {
     if (argument > values.size()) {
       throw Errors.invalidArgument("FORMAT has too few values for '" + format + "'");

@@ -81,7 +81,7 @@ public final class EnergyMeter {
     return Double.isNaN(measuredWattsPerCore) ? Source.ESTIMATE : Source.RAPL;
   }
 
-  /** The power of so many busy cores. */
+  /** The power of this many busy cores. */
   public double watts(double busyCores) {
     double measured = measuredWattsPerCore;
     return busyCores * (Double.isNaN(measured) ? wattsPerCore.value() : measured);

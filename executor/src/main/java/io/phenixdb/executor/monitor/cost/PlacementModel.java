@@ -119,7 +119,7 @@ final class PlacementModel {
     return plan(PlacementSolver.cheapest(options, limit), total -> total.waitMillis() <= limit);
   }
 
-  /** The fastest placement that costs at most so much an hour. */
+  /** The fastest placement that costs at most this much an hour. */
   PlacementPlan fastest(double budget) {
     return plan(PlacementSolver.fastest(options, budget), total -> total.hourlyCost() <= budget);
   }

@@ -19,7 +19,7 @@ public final class DataHealth {
   /** A pause lasts so many times the work before it, which limits that to 1% of a core. */
   private static final int PAUSE_PER_WORK = 100;
 
-  /** A clock that jumps during a step must not stop the work for good. */
+  /** A clock that jumps during a step must not stop the work permanently. */
   private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
   private final StorageEngine engine;

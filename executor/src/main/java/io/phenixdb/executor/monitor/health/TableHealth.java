@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a table's segments.
  *
  * @param columns the profile of each column in each segment
- * @param unread what nobody has read for 90 days
+ * @param unread the data that was not read for 90 days
  * @param clustering null unless clustering would help the recent scans
  */
 public record TableHealth(

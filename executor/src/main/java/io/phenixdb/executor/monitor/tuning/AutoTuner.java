@@ -28,7 +28,7 @@ public final class AutoTuner {
   /** The shortest pause between two steps. */
   public static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** Work may take one part in so many of the elapsed time: 4% of a core. */
+  /** The elapsed time for each unit of work, which limits the work to 4% of a core. */
   private static final int TIME_PER_WORK = 25;
 
   private static final String DEFAULT_RETENTION = "168h";

@@ -27,7 +27,7 @@ record IndexEffect(
   /** The gain must be this share of the time of the statements that use the index. */
   private static final double LEAST_GAIN = 0.1;
 
-  /** A slowdown of writes counts beyond this share, and beyond so many standard errors. */
+  /** A slowdown of writes counts beyond this share, and beyond this many standard errors. */
   private static final double NOISE_SHARE = 0.1;
 
   private static final double NOISE_ERRORS = 2;

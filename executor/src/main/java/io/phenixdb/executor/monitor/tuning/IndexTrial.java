@@ -69,7 +69,7 @@ final class IndexTrial {
     return nowMillis - startMillis < LONG_PERIOD.toMillis();
   }
 
-  /** The effect in the deciding period; null while the trial goes on. */
+  /** The effect in the deciding period; null while the trial continues. */
   @Nullable IndexEffect judge(Reading now) {
     IndexEffect effect =
         IndexEffect.of(

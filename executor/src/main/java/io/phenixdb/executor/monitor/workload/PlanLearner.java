@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlanLearner {
   private static final long PROFILE_MILLIS = 30_000;
 
-  /** While its time is as usual, only one in so many executions of a statement is profiled. */
+  /** While its time is as usual, only one in this many executions of a statement is profiled. */
   private static final int PROFILE_STRIDE = 8;
 
   /** A plan that was reverted or not worth a trial is not considered again for so long. */

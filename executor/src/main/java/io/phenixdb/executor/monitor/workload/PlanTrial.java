@@ -16,7 +16,7 @@ final class PlanTrial {
   /** The challenger's best and median time must be below this share of the incumbent's. */
   private static final double FASTER = 0.8;
 
-  /** A challenger that takes so many times as long is not run again. */
+  /** A challenger that takes this many times as long is not run again. */
   private static final double HOPELESS = 2;
 
   /** Times from this length on are hardly affected by noise, and expensive to repeat. */
@@ -68,7 +68,7 @@ final class PlanTrial {
     return before != null;
   }
 
-  /** Takes a profiled execution; returns a verdict if there is no need to go on. */
+  /** Takes a profiled execution; returns a verdict if there is no need to continue. */
   PlanLearner.@Nullable Verdict warmedUp(Corrections used, Profiled now) {
     Profiled old = before;
     if (old == null || !used.equals(challenger)) {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * so it updates as few fields as possible, from which a reader derives the other sums.
  */
 public final class SessionCounters {
-  /** Quick executions are sampled at a rate that gives at least so many samples. */
+  /** Quick executions are sampled at a rate that gives at least this many samples. */
   private static final int MIN_SAMPLES = 32;
 
   private static final int MAX_STRIDE = 1_024;
   private static final long QUICK_NANOS = 100_000;
 
-  /** The CPU time is measured again after so much execution time. */
+  /** The CPU time is measured again after this much execution time. */
   private static final long CPU_SAMPLE_NANOS = 1_000_000;
 
   private final TrackedStatement statement;

@@ -53,7 +53,7 @@ public record SearchJoins(
         && group.neededBy.get() != null;
   }
 
-  /** Whether probing with so many rows costs less than finding all candidates. */
+  /** Whether probing with this many rows costs less than finding all candidates. */
   boolean canProbe(double rows, ExecutionContext context) {
     return probe != null
         && rows <= finder.budget(context.transaction().read(plan.table()).estimatedRows());

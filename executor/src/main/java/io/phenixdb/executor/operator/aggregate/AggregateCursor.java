@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * from step 1 with another hash.
  */
 final class AggregateCursor implements BatchCursor {
-  /** Rows of one grouping set in a file, dealt so many times. */
+  /** Rows of one grouping set in a file, partitioned this many times. */
   private record Rest(List<Integer> kept, SpillFile file, int level) {}
 
   private final AggregateOperator operator;

@@ -160,7 +160,7 @@ public final class AggregateRun {
    * Adds rows.
    *
    * @param groups the group of each row
-   * @param groupCount groups there are by now
+   * @param groupCount the current number of groups
    */
   public void add(Batch input, int[] groups, int groupCount) {
     accumulator.ensure(groupCount);

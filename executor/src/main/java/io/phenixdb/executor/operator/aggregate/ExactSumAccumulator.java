@@ -93,7 +93,7 @@ final class ExactSumAccumulator implements AverageMerger.Averaging {
     }
   }
 
-  /** Adds values to the only group where they lie, without a copy of those under the mask. */
+  /** Adds values to the only group in place, without copying the selected ones. */
   private void addUnder(long[] rows, LongColumn column) {
     long[] mask = rows;
     if (column.mayHaveNulls()) {

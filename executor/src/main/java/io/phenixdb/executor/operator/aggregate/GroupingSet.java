@@ -132,7 +132,7 @@ final class GroupingSet {
     }
   }
 
-  /** Rows as files want them: wide decimals may have come as longs. */
+  /** Rows in the layout of spill files. Wide decimals may have arrived as longs. */
   private Batch inLayout(Batch rows) {
     ColumnVector[] columns = new ColumnVector[rows.width()];
     for (int i = 0; i < columns.length; i++) {

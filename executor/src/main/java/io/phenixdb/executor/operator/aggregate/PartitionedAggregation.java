@@ -38,7 +38,9 @@ final class PartitionedAggregation {
   /** So many groups are shared evenly enough among the partitions. */
   private static final double SOME_GROUPS = 32;
 
-  /** With so many groups, merging the hash tables of the threads takes longer than partitioning. */
+  /**
+   * With this many groups, merging the hash tables of the threads takes longer than partitioning.
+   */
   private static final double MANY_GROUPS = 500_000;
 
   private static final double MANY_TEXTS = 50_000;

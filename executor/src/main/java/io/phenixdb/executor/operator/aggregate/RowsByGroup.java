@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of a batch that has a few groups, counted once for all aggregates. Where a filter has
  * left out few rows, the positions of the others are sorted by group too, so that columns are
- * summed where they lie. Confined to one thread, and used for one batch after the other.
+ * summed in place. Confined to one thread, and used for one batch after the other.
  */
 final class RowsByGroup {
   private int[] groups = {};
@@ -19,7 +19,7 @@ final class RowsByGroup {
   private int[] positions = {};
 
   /**
-   * Goes on to the next batch.
+   * Advances to the next batch.
    *
    * @param rowGroups the group of each row; kept
    */

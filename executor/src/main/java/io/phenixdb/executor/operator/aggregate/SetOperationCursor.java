@@ -26,7 +26,7 @@ final class SetOperationCursor implements BatchCursor {
   private static final int MAX_LEVEL = 6;
   private static final long RETURNED = -1;
 
-  /** Rows of both sides in files, dealt so many times. */
+  /** Rows of both sides in files, partitioned this many times. */
   private record Rest(SpillFile left, SpillFile right, int level) {}
 
   private final SetOperationOperator operation;
@@ -151,7 +151,7 @@ final class SetOperationCursor implements BatchCursor {
     return first;
   }
 
-  /** Goes on with the next pair of files; false when there is none. */
+  /** Continues with the next pair of files; false when there is none. */
   private boolean nextFiles() {
     closeLeft();
     if (lefts != null && rights != null) {

@@ -25,7 +25,7 @@ final class RemoteTransaction {
   private final Deque<Mark> marks = new ArrayDeque<>();
   private final List<RemoteCursor> cursors = new ArrayList<>();
 
-  /** An error aborts a transaction of PostgreSQL. After a failed read it goes on from here. */
+  /** An error aborts a transaction of PostgreSQL. After a failed read it continues from here. */
   private @Nullable Savepoint beforeReads;
 
   /** Why nothing more can be done in it, or null. */
@@ -65,7 +65,7 @@ final class RemoteTransaction {
         jdbc -> jdbc.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE));
   }
 
-  /** Raises the error after which the transaction cannot go on. */
+  /** Raises the error after which the transaction cannot continue. */
   synchronized void requireUsable() {
     if (lost != null) {
       throw new DatabaseException(

@@ -42,7 +42,7 @@ final class RowKeys {
     return requireNonNull(tables.get(table.id()), "a row id without a scan");
   }
 
-  /** Gives the memory back, for a routine that goes on with other statements. */
+  /** Gives the memory back, for a routine that continues with other statements. */
   void release() {
     tables.values().forEach(table -> memory.release(table.sizeBytes()));
     tables.clear();

@@ -116,7 +116,7 @@ final class SourceConnection implements AutoCloseable {
     };
   }
 
-  /** Rolls back and returns the connection to its pool. One that fails is closed for good. */
+  /** Rolls back and returns the connection to its pool. One that fails is closed permanently. */
   @Override
   public void close() {
     try {

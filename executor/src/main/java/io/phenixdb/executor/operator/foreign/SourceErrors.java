@@ -108,7 +108,7 @@ final class SourceErrors {
         .replace(login.server().url(), url.publicUrl());
   }
 
-  /** The error that there is no connection (HV00N). */
+  /** The error for a failed connection (HV00N). */
   DatabaseException unreachable(String reason) {
     return new DatabaseException(
         SqlState.FOREIGN_CONNECTION_FAILURE,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * search follows the accepted ones like those of any other condition.
  */
 final class EdgeTests {
-  /** Paths begin at a good part when at one vertex of so many. */
+  /** Paths start at a large part of the graph if they start at one vertex in this many. */
   private static final int GOOD_PART = 8;
 
   private static final int CHUNK = 1024;

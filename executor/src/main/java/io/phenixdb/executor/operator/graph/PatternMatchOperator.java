@@ -32,7 +32,7 @@ public final class PatternMatchOperator implements Operator {
     private final PatternMatches matches;
     private final ElementKeys keys;
 
-    /** By vertex of the pattern those of a batch of matches; null where nobody asks. */
+    /** For each vertex of the pattern, its values in a batch of matches; null if unused. */
     private final int[] @Nullable [] vertices;
 
     MatchCursor(ExecutionContext context) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Searches for paths of several edges: over the graph times the states of their automaton. */
 final class PatternSearch {
-  /** The vertices that one search has met serve the next, up to so much memory. */
+  /** The vertices that one search has met serve the next, up to this much memory. */
   private static final long MOST_KEPT_BYTES = 2 << 20;
 
   /** The transitions say which edges are followed. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * table when that is cheaper. The choice is made for the values of each run.
  */
 public final class IndexScanOperator implements Operator {
-  /** A scan reads so many rows in the time in which one is fetched by its id. */
+  /** A scan reads this many rows in the time in which one is fetched by its id. */
   private static final int ROWS_A_FETCH = 16;
 
   /** So many rows are fetched without asking what a scan would cost. */

@@ -60,7 +60,7 @@ record TermSearch(LookupIndex index, Function<Expression, Evaluator> compiler) {
 
   /** The rows of the smallest part that the other small parts have too. */
   private static final class Intersection implements Candidates {
-    /** Reading so many entries of a part costs about as much as filtering one row. */
+    /** Reading this many entries of a part costs about as much as filtering one row. */
     private static final int ENTRIES_A_ROW = 16;
 
     private final List<Counted> parts;

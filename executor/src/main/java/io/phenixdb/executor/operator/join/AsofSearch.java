@@ -112,7 +112,7 @@ final class AsofSearch {
       this.count = pending.length;
     }
 
-    /** Tries so many candidates of each row; a row's place is then the last that was tried. */
+    /** Tries this many candidates of each row; a row's place is then the last that was tried. */
     void tryNext(int width) {
       int[] lefts = new int[count * width];
       int[] candidates = new int[lefts.length];

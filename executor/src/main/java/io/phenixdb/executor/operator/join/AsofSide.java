@@ -19,7 +19,7 @@ final class AsofSide {
   private final ValueOrder order;
   private final boolean before;
 
-  /** Whether a row at the very moment lies in front of the boundary that a search finds. */
+  /** Whether a row with exactly the searched time precedes the boundary. */
   private final boolean equalInFront;
 
   private final int[] lastBoundaries;
@@ -89,7 +89,7 @@ final class AsofSide {
     return places;
   }
 
-  /** The first place of a key that does not lie in front of a left row. */
+  /** The first position of a key that does not precede a left row. */
   private int boundary(int key, ColumnVector leftMoments, int row) {
     int low = side.firstPlace(key);
     int high = side.endPlace(key);

@@ -93,7 +93,7 @@ record BuildSide(
     }
   }
 
-  /** The same for rows that lie in one batch. */
+  /** The same for rows in one batch. */
   static BuildSide of(
       Batch rows,
       List<Evaluator> rightKeys,

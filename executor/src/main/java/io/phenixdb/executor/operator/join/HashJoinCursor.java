@@ -254,7 +254,7 @@ final class HashJoinCursor implements BatchCursor {
     }
   }
 
-  /** Writes pairs of positions until there are so many or the left batch is done. */
+  /** Writes pairs of positions until there are this many or the left batch is done. */
   private int fill(int room) {
     if (someLefts.length < room) {
       someLefts = new int[room];

@@ -13,7 +13,7 @@ final class MatchedLeftRows {
     bits = new long[Math.toIntExact((rows + 63) >> 6)];
   }
 
-  /** Bytes held for so many rows. */
+  /** Bytes held for this many rows. */
   static long sizeBytes(long rows) {
     return rows / 8 + 8;
   }

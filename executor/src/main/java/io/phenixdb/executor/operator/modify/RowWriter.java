@@ -48,6 +48,6 @@ interface RowWriter {
   /** The triggers of the statement. */
   Triggers triggers();
 
-  /** The rows of a table that whoever shares this writer has changed. */
+  /** The rows of a table that the users of this writer have changed. */
   RowIdTracker touched(TableDefinition table);
 }

@@ -11,7 +11,7 @@ final class ScannedRows implements BatchCursor {
   private final StatementProgress progress;
   private long left;
 
-  /** A scan, or a part of one, of about so many rows. */
+  /** A scan, or a part of one, of about this many rows. */
   ScannedRows(BatchCursor rows, long expected, StatementProgress progress) {
     this.rows = rows;
     this.progress = progress;

@@ -107,8 +107,8 @@ public final class CandidateFilter {
   }
 
   /**
-   * Whether the filter had better be asked about the rows that a search comes across: it is not
-   * known which rows pass, and to find out does not pay yet.
+   * Whether to evaluate the filter only on the rows that a search visits, because computing all
+   * matching rows does not pay yet.
    */
   boolean areAsked() {
     if (filter.condition() == null

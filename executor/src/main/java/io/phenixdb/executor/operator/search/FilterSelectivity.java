@@ -12,7 +12,7 @@ public final class FilterSelectivity {
     return share;
   }
 
-  /** Notes that so many of some rows passed. */
+  /** Notes that this many of some rows passed. */
   public void observe(long passing, long rows) {
     if (rows > 0) {
       share = Math.min(1, (passing + 0.5) / (rows + 0.5));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the best rows of an index that pass a search's filter and the joins above it. It tries the
- * strategies in this order, and goes on when one exceeds its budget:
+ * strategies in this order, and continues when one exceeds its budget:
  *
  * <ol>
  *   <li>The index is searched, and the rows that it comes across are tested.
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A later call for more rows resumes the search. For one query; confined to one thread.
  */
 public final class FilteredRanking {
-  /** A recheck ranks at most so many rows for each wanted one that the filter rejects. */
+  /** A recheck ranks at most this many rows for each wanted one that the filter rejects. */
   private static final int MAX_RECHECKED = 12;
 
   private final Index index;

@@ -76,8 +76,8 @@ public final class RecentFilters {
   }
 
   /**
-   * Counts a search with a filter about which nothing is known, and says whether so many have come
-   * that finding all rows that pass would have been worth it.
+   * Counts a search with an uncached filter, and returns whether it is frequent enough to compute
+   * all matching rows.
    *
    * @param rows of the table
    */

@@ -15,8 +15,8 @@ import java.util.List;
  *       explained it clearly better than a moving average.
  *   <li>The largest excess {@code e} of a chart over its limits gives the score {@code e / (e +
  *       threshold)}.
- *   <li>While an anomaly goes on, the threshold is a multiple of its largest excess: an event gives
- *       one alarm, unless something much worse follows.
+ *   <li>While an anomaly continues, the threshold is a multiple of its largest excess: an event
+ *       gives one alarm, unless something much worse follows.
  * </ol>
  *
  * <p>Departure: the limits of a chart are the extremes that it has seen, not multiples of a

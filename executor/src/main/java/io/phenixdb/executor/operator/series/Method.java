@@ -3,7 +3,7 @@ package io.phenixdb.executor.operator.series;
 /** A way to forecast, with its parameters. Immutable. */
 interface Method {
 
-  /** What users are told that it is. */
+  /** The name that is shown to users. */
   String name();
 
   /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * several there count as their mean, and a step without any is NaN. Immutable.
  */
 final class RegularSeries {
-  /** What lies more steps before the last measurement is not looked at. */
+  /** Data more than this many steps before the last measurement is ignored. */
   static final int MAX_STEPS = 200_000;
 
   private static final double MONTH_TOLERANCE_MICROS = 2.5 * MICROS_PER_DAY;
@@ -101,7 +101,7 @@ final class RegularSeries {
     return Math.round((timeline.clock(time) - lastClock) / stepMicros);
   }
 
-  /** The stored time so many steps after the last; days and months are those of the clock. */
+  /** The stored time this many steps after the last; days and months are those of the clock. */
   long timeAfter(int steps) {
     long amount = Math.multiplyExact(step.amount(), steps);
     if (step.unit() == Length.Unit.MONTHS) {

@@ -2,7 +2,7 @@ package io.phenixdb.executor.operator.series;
 
 /**
  * The seasonal baseline of a series: the median of the same time in the last five seasons. Rows
- * need not be evenly spaced; a season that has no row near the time is passed over. Confined to one
+ * need not be evenly spaced; a season that has no row near the time is skipped. Confined to one
  * series, whose rows are asked for in their order.
  */
 final class SeasonalExpectation {

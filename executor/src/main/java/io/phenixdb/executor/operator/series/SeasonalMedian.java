@@ -7,7 +7,7 @@ import java.util.Arrays;
  * naive forecast ("same as last week"), and with a period of 1 the last value.
  *
  * @param period steps of a season
- * @param seasons how many count; those without a value at the step are passed over
+ * @param seasons how many count; those without a value at the step are skipped
  * @param persistence the share of the last value's deviation from its median that is left a step
  *     later, from 0 to 1
  */

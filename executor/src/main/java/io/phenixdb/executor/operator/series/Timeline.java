@@ -34,7 +34,7 @@ public record Timeline(DataType type, ZoneId zone) {
     };
   }
 
-  /** The stored time at which the clock shows so much. */
+  /** The stored time at which the clock shows this much. */
   long stored(long clock) {
     return switch (type.kind()) {
       case DATE -> Math.floorDiv(clock, DateTimes.MICROS_PER_DAY);

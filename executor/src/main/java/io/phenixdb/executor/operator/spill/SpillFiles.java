@@ -31,7 +31,7 @@ public final class SpillFiles implements AutoCloseable {
    *
    * @param types of the columns of its batches
    * @param pieceBytes batches are cut into pieces of about this size
-   * @param counter is told how many bytes are written
+   * @param counter receives the number of bytes written
    */
   public synchronized SpillFile create(List<DataType> types, int pieceBytes, LongConsumer counter) {
     SpillFile file = new SpillFile(this, folder, types, pieceBytes, counter);

@@ -26,7 +26,7 @@ public final class TemporaryFolder implements AutoCloseable {
    * The folder of a database; files that a process left behind when it was killed are deleted.
    *
    * @param database the directory of the database, or null when it is in memory
-   * @param encrypted whether what is in the files is nobody else's business
+   * @param encrypted whether the files must be encrypted
    */
   public TemporaryFolder(@Nullable Path database, boolean encrypted) {
     this.sealing = encrypted ? new ScratchCipher() : null;

@@ -26,7 +26,7 @@ public final class DistinctSketch implements Summary {
   private int size;
   private @Nullable UltraLogLog registers;
 
-  /** An empty sketch with at least so many registers; 22023 when they are out of bounds. */
+  /** An empty sketch with at least this many registers; 22023 when they are out of bounds. */
   public DistinctSketch(long registers) {
     if (registers < 1 << MIN_PRECISION || registers > 1 << MAX_PRECISION) {
       throw Errors.invalidArgument(

@@ -48,8 +48,8 @@ public record WeightedSpan(Weighting weighting, Point first, Point last, double 
   }
 
   /**
-   * This span drawn out to the ends of its bucket, as far as its neighbours tell what lies there;
-   * 22023 when it or they lie elsewhere.
+   * This span extended to the bounds of its bucket, interpolated from its neighbours; 22023 if it
+   * or they are misplaced.
    */
   public WeightedSpan within(
       long startMicros,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * time as a batch ends. Confined to one thread.
  *
  * <p>Where functions only number rows, a partition may also be cut between two groups of peers; the
- * next piece goes on counting.
+ * next piece continues counting.
  */
 final class PartitionCursor implements BatchCursor {
   private final WindowOperator window;
@@ -94,7 +94,7 @@ final class PartitionCursor implements BatchCursor {
     }
   }
 
-  /** The last row that begins a piece by itself, or -1 when all go on with the rows before. */
+  /** The last row that begins a piece by itself, or -1 when all continue with the rows before. */
   private int lastBeginning(Batch batch, @Nullable Batch previous) {
     for (int i = batch.size() - 1; i > 0; i--) {
       if (begins(batch, i - 1, batch, i)) {

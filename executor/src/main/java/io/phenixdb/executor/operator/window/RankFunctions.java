@@ -13,7 +13,7 @@ final class RankFunctions {
   private RankFunctions() {}
 
   /**
-   * How much of a partition came before the rows at hand.
+   * How much of a partition came before the current rows.
    *
    * @param groups of peers among them
    */

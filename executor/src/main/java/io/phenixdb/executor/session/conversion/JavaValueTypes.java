@@ -166,7 +166,7 @@ public final class JavaValueTypes {
     return value.signum() == 0 ? 0 : Math.max(0, (long) value.precision() - value.scale());
   }
 
-  /** A type for so many digits; beyond the largest precision the fraction is rounded. */
+  /** A type for this many digits; beyond the largest precision the fraction is rounded. */
   private static DataType decimal(long wholeDigits, int scale) {
     int kept =
         Math.clamp(scale, 0, (int) Math.max(0, DataType.MAX_DECIMAL_PRECISION - wholeDigits));

@@ -169,7 +169,8 @@ public final class Cursor implements AutoCloseable {
   }
 
   /**
-   * Moves by at most so many rows, backward if negative, and returns them; null if there are none.
+   * Moves by at most this many rows, backward if negative, and returns them; null if there are
+   * none.
    */
   public @Nullable Batch step(long rows) {
     requireUsable();
@@ -290,7 +291,7 @@ public final class Cursor implements AutoCloseable {
     }
   }
 
-  /** The rows of so many steps, as the result of a FETCH. */
+  /** The rows of this many steps, as the result of a FETCH. */
   Result fetch(long steps) {
     fetch = new FetchResult(this, steps);
     return fetch;

@@ -38,10 +38,10 @@ final class AccessLists {
 
   private AccessLists() {}
 
-  /** Who was granted something by whom. */
+  /** A grantee and a grantor. */
   private record Parties(String grantee, String grantor) {}
 
-  /** Who may do what with an object; null while that is the default for its kind. */
+  /** The access control list of an object; null while it is the default for its kind. */
   static @Nullable List<String> of(CatalogObjects objects, @Nullable SecuredObject object) {
     if (object == null) {
       return null;
@@ -87,7 +87,7 @@ final class AccessLists {
   }
 
   /**
-   * Who may do what with an object of which nothing was granted.
+   * The default access control list, for an object without grants.
    *
    * @param kind the letter that {@code acldefault} takes
    */

@@ -38,7 +38,7 @@ final class ConstraintReader {
     return constraints;
   }
 
-  /** A key that a unique index enforces, not one of its own, is none of the constraints. */
+  /** A key that only a unique index defines is not a constraint. */
   private void key(TableDefinition table, KeyDefinition key) {
     boolean ofIndex =
         catalog.indexesOf(table.id()).stream()

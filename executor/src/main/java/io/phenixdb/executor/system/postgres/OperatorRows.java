@@ -52,7 +52,7 @@ final class OperatorRows {
       <%> bit bit float8
       """;
 
-  /** Types, each with those it turns into: by itself, in assignments, or only by CAST. */
+  /** Types, each with its implicit, assignment and explicit casts. */
   private static final String CASTS =
       """
       int8: float4 float8 numeric oid; int2 int4;

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The roles of a version of the catalog with their OIDs. Immutable. */
 final class Principals {
-  /** The owner of what belongs to no role: whoever opened the database. */
+  /**
+   * The owner of objects that belong to no role, which stands for the user who opened the database.
+   */
   static final String FOUNDER = AccessCheck.FOUNDER;
 
   private static final long FOUNDER_OID = 10;

@@ -37,16 +37,16 @@ public abstract sealed class KeyIndex
   /** Small: most tables of a short query hold a few keys, and a large one grows quickly. */
   private static final int INITIAL_CAPACITY = 64;
 
-  /** Up to so many places a key a table without hashing is smaller than one with. */
+  /** Up to this many places a key a table without hashing is smaller than one with. */
   private static final int DIRECT_FACTOR = 4;
 
-  /** Up to so many places a key a bitmap is smaller than a hash table. */
+  /** Up to this many places a key a bitmap is smaller than a hash table. */
   private static final int RANKED_FACTOR = 64;
 
-  /** Up to so many places a bitmap stays in the processor's cache, however few keys there are. */
+  /** Up to this many places a bitmap stays in the processor's cache, however few keys there are. */
   private static final int RANKED_PLACES = 1 << 18;
 
-  /** Fewer keys than a place in so many are not worth to clear a bitmap for. */
+  /** Fewer keys than a place in this many are not worth to clear a bitmap for. */
   private static final int LEAST_RANKED = 4096;
 
   /** Slots of the table: number of the key + 1, or 0 when free. */

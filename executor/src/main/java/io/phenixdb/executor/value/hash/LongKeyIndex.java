@@ -12,7 +12,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
  * range or as a hash table. A hash table checks the density again whenever it is full.
  */
 final class LongKeyIndex extends KeyIndex {
-  /** Keys lie close together with up to so many places each, and {@link #FREE_PLACES} more. */
+  /** Keys lie close together with up to this many places each, and {@link #FREE_PLACES} more. */
   private static final int PLACES_PER_KEY = 6;
 
   private static final int FREE_PLACES = 256;
@@ -32,7 +32,7 @@ final class LongKeyIndex extends KeyIndex {
     this.nullSafe = nullSafe;
   }
 
-  /** A hash table with room for so many keys, none of them NULL. */
+  /** A hash table with room for this many keys, none of them NULL. */
   LongKeyIndex(int capacity) {
     super(Math.multiplyExact(Integer.highestOneBit(capacity + 16), 4));
     this.nullSafe = false;

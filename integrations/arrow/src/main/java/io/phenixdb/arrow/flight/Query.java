@@ -48,7 +48,7 @@ final class Query {
     }
   }
 
-  /** Releases a query that nobody has begun to fetch. */
+  /** Releases a query whose fetch has not begun. */
   void discard() {
     if (taken.compareAndSet(false, true)) {
       closeStatement();

@@ -32,7 +32,7 @@ public final class MigrationState {
 
   private final SqlConnection session;
 
-  /** How far a migration has come. */
+  /** The phases of a migration. */
   public enum Phase {
     COPYING,
     /** The source takes the writes, and the target follows. */

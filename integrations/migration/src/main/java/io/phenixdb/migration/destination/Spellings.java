@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the recently written ones are kept, by the source's collation keys. Confined to one thread.
  */
 final class Spellings {
-  /** After so many written values, the tables are read again. */
+  /** After this many written values, the tables are read again. */
   private static final int MOST_WRITTEN = 100_000;
 
   private final Cascade cascade;

@@ -261,7 +261,7 @@ final class Copy {
     }
   }
 
-  /** Goes on after a failure, so that one run names all definitions that the rows violate. */
+  /** Continues after a failure, so that one run names all definitions that the rows violate. */
   private void createLateDefinitions() throws SQLException {
     Set<String> created = Set.copyOf(state.notes(MigrationState.Note.CREATED));
     List<Definition> pending =

@@ -21,7 +21,7 @@ final class Follow {
   private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-  /** Comparing a large schema takes about one part in so many of the time. */
+  /** Comparing a large schema takes about one part in this many of the time. */
   private static final int CHECK_SHARE = 30;
 
   private final Steps steps;

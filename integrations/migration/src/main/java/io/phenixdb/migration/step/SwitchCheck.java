@@ -32,7 +32,7 @@ final class SwitchCheck {
     this.feed = feed;
   }
 
-  /** The caller must not have the turn, so that a follower goes on meanwhile. */
+  /** The caller must not have the turn, so that a follower continues meanwhile. */
   void beforePause() throws SQLException {
     for (int round = 0; round < MOST_ROUNDS; round++) {
       try (SnapshotPair snapshots = new SnapshotPair(steps, steps.options().jobs())) {

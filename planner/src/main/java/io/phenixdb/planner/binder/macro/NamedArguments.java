@@ -29,7 +29,7 @@ public final class NamedArguments {
   /**
    * Reads them.
    *
-   * @param names that there are, in upper case
+   * @param names the valid names, in upper case
    * @param usage the hint of errors
    * @throws DatabaseException 42883 for another name, and for one that comes twice
    */

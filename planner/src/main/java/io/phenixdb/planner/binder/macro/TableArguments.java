@@ -31,7 +31,7 @@ public final class TableArguments {
    *
    * @param places the names of those without a name, in their order
    * @param names all that there may be
-   * @param usage what users are told to write when they do not fit
+   * @param usage the syntax that is shown in errors
    */
   public TableArguments(SqlCall call, List<String> places, List<String> names, String usage) {
     this.call = call;

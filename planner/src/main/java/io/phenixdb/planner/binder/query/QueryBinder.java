@@ -77,7 +77,7 @@ public final class QueryBinder {
   }
 
   /**
-   * A select list by itself.
+   * A select list without FROM.
    *
    * @return the values, whose input references are positions in the row of FROM
    */

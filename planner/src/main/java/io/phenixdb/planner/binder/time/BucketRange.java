@@ -32,9 +32,8 @@ import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From when until when TIME_BUCKET_GAPFILL has buckets: as its arguments say, else the conditions
- * on its time in WHERE, else from the first to the last bucket that there is. Confined to one
- * query.
+ * The range of the buckets of TIME_BUCKET_GAPFILL: from its arguments, else from the conditions on
+ * its time in WHERE, else from the first to the last existing bucket. Confined to one query.
  */
 final class BucketRange {
   private static final String USAGE =
@@ -92,7 +91,7 @@ final class BucketRange {
     return FunctionOperator.call("TIME_BUCKET", position, operands);
   }
 
-  /** What the groups that there are have in place of the call. */
+  /** The expression that replaces the call for the existing groups. */
   SqlCall bucket() {
     return bucket;
   }

@@ -182,7 +182,7 @@ public final class GapFilling {
     return item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(1) : null;
   }
 
-  /** The groups that there are, as a query whose columns are the bucket, the keys, the values. */
+  /** The existing groups, as a query whose columns are the bucket, the keys, the values. */
   private SqlNode inner(List<SqlNode> groups) {
     SqlParserPos position = select.getParserPosition();
     SqlNodeList columns = new SqlNodeList(position);

@@ -126,7 +126,7 @@ public record Parameters(List<DataType> types, int required, boolean variadic) {
     return Declaration.of(this, result);
   }
 
-  /** Whether a call may have so many arguments. */
+  /** Whether a call may have this many arguments. */
   public boolean accepts(int count) {
     return count >= required && (variadic || count <= types.size());
   }

@@ -12,7 +12,7 @@ public sealed interface ResultType {
   /** The type of an argument, counted from 0. */
   record OfArgument(int index) implements ResultType {}
 
-  /** A vector with so many components more than the first argument has. */
+  /** A vector with this many components more than the first argument has. */
   record Vector(int addedComponents, VectorElement element) implements ResultType {}
 
   /** What follows from the types of several arguments, or of parts of them. */

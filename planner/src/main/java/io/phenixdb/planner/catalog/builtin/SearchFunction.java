@@ -21,7 +21,7 @@ import java.util.List;
 public enum SearchFunction implements ScalarFunction {
   /**
    * Arguments: the id of a full-text index, a {@link io.phenixdb.storage.index.text.QueryMode}, a
-   * query, whether typing errors are passed over, synonyms, the texts of a row; 0 where they do not
+   * query, whether typing errors are tolerated, synonyms, the texts of a row; 0 where they do not
    * match, NULLs being texts without words.
    */
   MATCH_SCORE(

@@ -42,7 +42,7 @@ public record Signature(List<Parameter> parameters) {
     return new Signature(more);
   }
 
-  /** The position of a parameter from 0, or -1 if there is none of this name. */
+  /** The position of a parameter from 0, or -1 for an unknown name. */
   public int indexOf(String name) {
     return parameters.stream().map(Parameter::name).toList().indexOf(name);
   }

@@ -55,7 +55,7 @@ public enum FileOption {
   UNION_BY_NAME("union_by_name"),
   /** Whether records may lack fields at their end, which are NULL then. */
   NULL_PADDING("null_padding"),
-  /** Whether records that do not fit are passed over. */
+  /** Whether records that do not fit are skipped. */
   ON_ERROR("on_error", "ignore_errors"),
   /** Columns in which a quoted text may mean NULL too. */
   FORCE_NULL("force_null"),

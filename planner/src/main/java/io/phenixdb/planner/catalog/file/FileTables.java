@@ -16,8 +16,8 @@ public interface FileTables {
   /**
    * Looks at files until their columns are known.
    *
-   * @throws DatabaseException 58P01 for no such file, 0A000 for a format that nobody reads, 22P04
-   *     for damage, 22023 for an option that does not fit, 22000 for what may mean two things
+   * @throws DatabaseException 58P01 for a missing file, 0A000 for an unsupported format, 22P04 for
+   *     corruption, 22023 for an invalid option, 22000 for ambiguous data
    */
   FileTable find(FileRequest request);
 }

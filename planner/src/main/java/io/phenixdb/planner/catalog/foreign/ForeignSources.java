@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** Asks foreign servers what they have. Thread-safe. */
 public interface ForeignSources {
-  /** Asks nobody: for plans that are not run. */
+  /** Contacts no source, for plans that are not run. */
   ForeignSources NONE =
       new ForeignSources() {
         @Override

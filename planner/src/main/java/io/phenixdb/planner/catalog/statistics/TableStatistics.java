@@ -8,7 +8,7 @@ public interface TableStatistics {
   /** Approximate number of rows of a table. */
   double rows(long tableId);
 
-  /** Who describes the sources of foreign tables. Its answers take as long as the sources do. */
+  /** Describes the sources of foreign tables. Calls block until the source answers. */
   default ForeignSources foreignSources() {
     return ForeignSources.NONE;
   }
@@ -18,7 +18,7 @@ public interface TableStatistics {
     return Corrections.NONE;
   }
 
-  /** Grows when statistics were gathered on demand, so that plans made before are made anew. */
+  /** Grows when statistics were gathered on demand, so that plans made before are recreated. */
   default long version() {
     return 0;
   }

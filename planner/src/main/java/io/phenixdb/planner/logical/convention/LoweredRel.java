@@ -14,7 +14,7 @@ public final class LoweredRel extends AbstractRelNode implements PhenixRel {
   private final PhysicalPlan plan;
   private final double rows;
 
-  /** Stands for a relation, of which so many rows are expected to be read. */
+  /** Stands for a relation, of which this many rows are expected to be read. */
   public LoweredRel(RelNode replaced, PhysicalPlan plan, double rows) {
     super(replaced.getCluster(), replaced.getCluster().traitSetOf(PhenixConvention.INSTANCE));
     this.rowType = replaced.getRowType();

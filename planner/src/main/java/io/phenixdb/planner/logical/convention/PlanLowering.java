@@ -48,7 +48,7 @@ public interface PlanLowering {
   PlanNotes notes(RelNode rel, String... remarks);
 
   /**
-   * The columns of a set operation or of VALUES. A CHAR stays one, so that its padding goes on
+   * The columns of a set operation or of VALUES. A CHAR stays one, so that its padding continues
    * being ignored.
    */
   static List<PlanColumn> mergedColumns(RelNode rel) {

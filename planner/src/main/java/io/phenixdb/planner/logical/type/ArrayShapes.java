@@ -33,8 +33,8 @@ public final class ArrayShapes {
   }
 
   /**
-   * An array type with at least so many dimensions, since {@code int[]} names arrays of any number
-   * of them. Other types, and arrays of JSON values or vectors, are returned as they are.
+   * An array type with at least this many dimensions, since {@code int[]} names arrays of any
+   * number of them. Other types, and arrays of JSON values or vectors, are returned as they are.
    */
   public static RelDataType deepened(RelDataTypeFactory types, RelDataType type, int depth) {
     RelDataType element = type;

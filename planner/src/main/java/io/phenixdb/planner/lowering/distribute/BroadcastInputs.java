@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class BroadcastInputs {
   private static final double MAX_ROWS = 100_000;
 
-  /** Gathering must move so many times as many rows as the broadcast. */
+  /** Gathering must move this many times as many rows as the broadcast. */
   private static final double MIN_ADVANTAGE = 2;
 
   private final Map<String, PhysicalPlan> inputs = new HashMap<>();

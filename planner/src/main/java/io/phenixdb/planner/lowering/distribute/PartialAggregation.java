@@ -62,7 +62,7 @@ final class PartialAggregation {
     this.groupBy = new ArrayList<>(whole.groupBy());
   }
 
-  /** Whether each group lies on one shard, so that nothing has to be merged. */
+  /** Whether each group is on one shard, so that nothing has to be merged. */
   boolean isUnnecessary() {
     return whole.groupingSets().stream()
         .allMatch(set -> !set.isEmpty() && partitioning.isDeterminedBy(columns(set)));

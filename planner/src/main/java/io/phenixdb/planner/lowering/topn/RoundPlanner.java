@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans and costs the rounds of incremental top-N operators. Confined to one query. */
 final class RoundPlanner {
-  /** The first round must be so many times cheaper than the whole query. */
+  /** The first round must be this many times cheaper than the whole query. */
   private static final double MIN_GAIN = 2;
 
   /** Below this cost, an index search is used without comparing costs, as it is on one table. */
@@ -34,7 +34,7 @@ final class RoundPlanner {
   /** Beyond this share of a table, ranking all rows is cheaper than a search. */
   private static final double MAX_SEARCHED_SHARE = 0.05;
 
-  /** A join is trusted to multiply the first rows at most so many times. */
+  /** A join is trusted to multiply the first rows at most this many times. */
   private static final double MAX_FANOUT = 10;
 
   /** A prefix may always grow to this size. */

@@ -55,7 +55,7 @@ record SourcePlanner(
     List<SortKey> order,
     RelLowering lowering,
     Function<RelNode, PhysicalPlan> planning) {
-  /** A search probes its joins with about so many rows at a time. */
+  /** A search probes its joins with about this many rows at a time. */
   private static final double PROBED_ROWS = 64;
 
   private static final double MAX_PROBE_COST = 200_000;

@@ -30,7 +30,7 @@ public final class PlanCost {
   private static final double ANALYZE_A_TEXT = 5_000;
   private static final double COMPARE_A_COMPONENT = 0.25;
 
-  /** A vector index ranks about so many times the square root of its rows. */
+  /** A vector index ranks about this many times the square root of its rows. */
   private static final double RANKED_VECTORS = 5;
 
   /** The share of rows that a full-text query is assumed to match. */

@@ -38,7 +38,7 @@ public final class JoinSelectivity {
   /** The share of a side's rows that a computed key is taken to have distinct. */
   private static final double COMPUTED_DISTINCT_SHARE = 0.25;
 
-  /** The ranges of two columns are compared when one has so many times the distinct values. */
+  /** The ranges of two columns are compared when one has this many times the distinct values. */
   private static final double MUCH_WIDER = 4;
 
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;

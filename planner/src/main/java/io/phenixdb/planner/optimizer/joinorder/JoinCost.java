@@ -24,7 +24,7 @@ record JoinCost(JoinGraph graph) {
   private static final double RETURN_A_ROW = 0.5;
   private static final double LOOK_A_ROW_UP = 3;
 
-  /** As in the choice between lookup and hash: the table must have so many times the rows. */
+  /** As in the choice between lookup and hash: the table must have this many times the rows. */
   private static final double LOOKUP_ADVANTAGE = 4;
 
   JoinTree input(int index) {
@@ -33,7 +33,7 @@ record JoinCost(JoinGraph graph) {
     return new JoinTree.Input(index, inputs, graph.rows(index));
   }
 
-  /** Whether a condition lies between two trees. */
+  /** Whether a condition connects two trees. */
   boolean connected(BitSet left, BitSet right) {
     for (JoinGraph.Edge edge : graph.edges()) {
       if (edge.inputs().intersects(left)

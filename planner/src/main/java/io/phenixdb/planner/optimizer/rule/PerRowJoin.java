@@ -50,7 +50,9 @@ import org.jspecify.annotations.Nullable;
 public final class PerRowJoin extends SingleRel {
   private static final double MIN_TABLE_ROWS = 1_000;
 
-  /** For so many left rows, a few lookups each cost less than the joins of a decorrelated plan. */
+  /**
+   * For this many left rows, a few lookups each cost less than the joins of a decorrelated plan.
+   */
   private static final double FEW_ROWS = 50;
 
   /** The {@link PlanCost} of a right side that counts as a few lookups. */

@@ -169,7 +169,7 @@ public sealed interface Command extends PlannedStatement {
       Function<List<@Nullable String>, List<Command>> steps)
       implements Command {}
 
-  /** ALTER SEQUENCE RESTART: the sequence goes on with {@code value}. */
+  /** ALTER SEQUENCE RESTART: the sequence continues with {@code value}. */
   record RestartSequence(SequenceDefinition sequence, long value) implements Command {}
 
   /** BEGIN or START TRANSACTION; null means the session's default. */

@@ -117,10 +117,7 @@ public final class Immutability {
     };
   }
 
-  /**
-   * A function that does not say so is taken to be immutable if it computes with its arguments
-   * alone.
-   */
+  /** A function without a declared volatility is immutable if it uses only its arguments. */
   private static boolean isImmutable(FunctionDefinition function) {
     FunctionDefinition.Volatility declared = function.traits().volatility();
     return declared == null

@@ -14,7 +14,7 @@ public sealed interface PathOutput {
   /** Whether the column may be NULL. */
   boolean nullable();
 
-  /** Where an element of a path lies: an edge that a hop follows, or a vertex beside it. */
+  /** The position of an element in a path: an edge that a hop follows, or a vertex beside it. */
   enum Place {
     EDGE,
     BEFORE,

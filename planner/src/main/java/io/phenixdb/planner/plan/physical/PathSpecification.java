@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param endVertexTable position of the vertex table in which paths end
  * @param maxHops most edges, {@code PathSearch.UNBOUNDED} for none
  * @param automaton what a pattern of several edges matches, or null for steps that all are alike
- * @param outputs what is told of each path, in the order of the columns
+ * @param outputs the values returned for each path, in the order of the columns
  */
 public record PathSpecification(
     List<Step> steps,

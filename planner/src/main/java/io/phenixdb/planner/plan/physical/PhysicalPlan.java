@@ -207,7 +207,7 @@ public sealed interface PhysicalPlan
    * @param query expression over the input: the vector to be near to
    * @param limit how many rows for each input row: a constant or parameter, or null for a range
    *     search
-   * @param offset rows wanted beyond the limit, because so many are skipped above, or null
+   * @param offset rows wanted beyond the limit, because this many are skipped above, or null
    * @param radius largest distance of a range search, or null
    * @param outer whether an input row without neighbours comes out once, with NULLs
    * @param radiusInclusive whether rows at exactly the radius count
@@ -282,7 +282,7 @@ public sealed interface PhysicalPlan
    * which is above 0 where they match. With a limit the best come first.
    *
    * @param limit how many rows, or null for all that match
-   * @param offset rows wanted beyond the limit, because so many are skipped above, or null
+   * @param offset rows wanted beyond the limit, because this many are skipped above, or null
    * @param matchesOnly whether rows that do not match are left out where the limit is not met
    * @param filter condition over {@code filterColumns}, evaluated inside the search, or null
    */
@@ -585,7 +585,7 @@ public sealed interface PhysicalPlan
    * Each left row with the nearest right row of its keys; the right side is kept in memory.
    *
    * @param kind INNER or LEFT
-   * @param before whether the right row lies before the left one, or else behind it
+   * @param before whether the right row precedes the left one, or follows it
    * @param orEqual whether a right row of the same moment counts
    */
   @WireName("AsofJoin")

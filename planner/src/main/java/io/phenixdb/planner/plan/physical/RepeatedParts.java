@@ -22,7 +22,7 @@ public final class RepeatedParts {
   /** So few rows are kept whatever it takes to compute them. */
   private static final double FEW_ROWS = 10_000;
 
-  /** Otherwise a part must read so many times the rows that it gives. */
+  /** Otherwise a part must read this many times the rows that it gives. */
   private static final double LEAST_ADVANTAGE = 2;
 
   private final Map<PhysicalPlan, PhysicalPlan> firsts = new IdentityHashMap<>();

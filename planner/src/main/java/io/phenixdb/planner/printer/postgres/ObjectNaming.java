@@ -23,7 +23,7 @@ public interface ObjectNaming {
   /** A name in SQL: with quotes where PostgreSQL needs them. */
   String quoted(String name);
 
-  /** A relation as {@code regclass} shows it; the text itself where there is none of the name. */
+  /** A relation as {@code regclass} shows it; the text itself for an unknown name. */
   String relation(String text);
 
   /** Whether an unqualified name is known to be a column of a string type. */

@@ -25,7 +25,7 @@ final class ElementVariable {
   /** Inline WHERE conditions. */
   final List<SqlNode> conditions = new ArrayList<>();
 
-  /** Where it lies inside a path that is searched as a whole, or null when it is joined. */
+  /** Its position in a path that is searched as a whole, or null when it is joined. */
   @Nullable PathMember member;
 
   /** Whether an expression reads this member of a path, which is then joined behind it. */

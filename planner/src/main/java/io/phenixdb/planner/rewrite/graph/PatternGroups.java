@@ -51,7 +51,7 @@ final class PatternGroups {
 
   /**
    * Whether a condition in a quantified part reads another part of the path, so that the whole has
-   * to be searched at once; the vertex before the part is at hand.
+   * to be searched at once; the vertex before the part is available.
    */
   static boolean readsAcross(List<SqlNode> nodes) {
     Set<String> all = variables(nodes);

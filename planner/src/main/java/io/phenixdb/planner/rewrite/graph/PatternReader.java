@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the patterns of a GRAPH_TABLE into variables and links. Used for one GRAPH_TABLE. */
 final class PatternReader {
-  /** The hop of a vertex that lies beside no single edge. */
+  /** The hop of a vertex that is adjacent to no single edge. */
   static final int NOWHERE = -1;
 
   private final ElementTables tables;

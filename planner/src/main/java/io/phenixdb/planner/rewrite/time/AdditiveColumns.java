@@ -74,7 +74,7 @@ public final class AdditiveColumns {
   }
 
   /**
-   * The columns of a query, then the hidden ones; empty when its buckets have to be computed anew.
+   * The columns of a query, then the hidden ones; empty when its buckets have to be recomputed.
    *
    * @param types tells the type of an aggregate over the sources
    */

@@ -96,7 +96,7 @@ record Buckets(
         : longestMicros + (zoned ? DAY : 0);
   }
 
-  /** A length that two times with a bucket between them lie further apart than. */
+  /** A lower bound for the distance of two times with a whole bucket between them. */
   long gap(DataType type) {
     return type.kind() == TypeKind.DATE ? shortestMicros / DAY : shortestMicros;
   }

@@ -26,7 +26,7 @@ record ViewRows(
     SqlNode checked,
     List<String> checks,
     String user) {
-  /** The ordinal of a column that is none of the table's. */
+  /** The ordinal of a column that is not a column of the table. */
   static final int EXPRESSION = -1;
 
   static final String ROW_ID = "$row";

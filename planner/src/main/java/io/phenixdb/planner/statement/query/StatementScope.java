@@ -152,7 +152,7 @@ public final class StatementScope implements QueryPlanning {
     named = new SqlNodeList(items, item.getParserPosition());
   }
 
-  /** Plans the query of a WITH item, which may read itself, by itself. */
+  /** Plans the query of a WITH item separately. It may be recursive. */
   public PlannedStatement.Query rowsOf(SqlWithItem item) {
     SqlNodeList outer = named;
     addNamed(item);
@@ -466,7 +466,7 @@ public final class StatementScope implements QueryPlanning {
       List<Expression> expressions, List<PlannedStatement.ResultColumn> columns) {}
 
   /**
-   * Plans a select list by itself.
+   * Plans a select list without FROM.
    *
    * @param items select items, {@code *} included
    * @param from the FROM clause that they refer to, or null; column positions of the expressions
@@ -512,7 +512,10 @@ public final class StatementScope implements QueryPlanning {
     return new Scalars(expressions, columns(bound, null));
   }
 
-  /** The same for the rows of a table that the statement changes, whoever may read it. */
+  /**
+   * The same for the rows of a table that the statement changes, regardless of the privilege to
+   * read it.
+   */
   public Scalars scalarsOf(List<SqlNode> items, SqlNode from, TableDefinition table) {
     int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
     return user.with(table, scans, () -> scalars(items, from, false));

@@ -27,7 +27,7 @@ public record ClientLink(Socket wire, ClientInput input, ServerOutput output, bo
         wire, new ClientInput(encrypted), new ServerOutput(encrypted.getOutputStream()), true);
   }
 
-  /** Lets whoever reads find the end, as if the client had nothing more to say. */
+  /** Makes the reader see the end of the stream. */
   public void endInput() {
     try {
       wire.shutdownInput();

@@ -55,7 +55,7 @@ public final class ClientInput {
     }
   }
 
-  /** Whether bytes have come that were not asked for yet. */
+  /** Whether unread bytes have arrived. */
   public boolean hasMore() {
     reading.lock();
     try {
@@ -65,7 +65,7 @@ public final class ClientInput {
     }
   }
 
-  /** Whether a message of a type is known to follow: it has come already. */
+  /** Whether the next message has arrived and has a given type. */
   public boolean isNext(char type) {
     reading.lock();
     try {
@@ -191,7 +191,7 @@ public final class ClientInput {
         SqlState.CONNECTION_FAILURE, "the client has sent a part of a message and no more");
   }
 
-  /** Reads what comes next; false when nothing has come in time. */
+  /** Reads more bytes; returns false on a timeout. */
   private boolean fill(int millis) throws IOException {
     if (position > 0) {
       System.arraycopy(buffer, position, buffer, 0, limit - position);
@@ -220,8 +220,8 @@ public final class ClientInput {
   }
 
   /**
-   * Whether the client has ended its connection without a message that waits to be read, as far as
-   * can be seen while nobody reads. Takes a millisecond at most.
+   * Whether the client has disconnected and left no unread message. It can be detected only while
+   * no thread reads, and takes at most a millisecond.
    */
   public boolean isGone() throws IOException {
     if (!reading.tryLock()) {

@@ -49,7 +49,7 @@ public final class ClientSession implements AutoCloseable {
   private volatile boolean busy;
   private volatile boolean cancelled;
 
-  /** Whether messages are passed over until the next Sync, since one before it has failed. */
+  /** Whether messages are skipped until the next Sync, since one before it has failed. */
   private boolean skipping;
 
   /**
@@ -112,8 +112,8 @@ public final class ClientSession implements AutoCloseable {
   /**
    * Reads and handles the next message.
    *
-   * @return whether the connection goes on
-   * @throws DatabaseException for an error after which nobody knows where the next message begins
+   * @return whether the connection continues
+   * @throws DatabaseException for an error that loses the message boundaries
    */
   public boolean serveNext() throws IOException {
     long most = rules.limits().get().messageBytes();

@@ -46,7 +46,7 @@ final class CopyIn implements CopySource {
     return new CopyBinaryRows(ask(types.size(), 1), types, values, out.charset());
   }
 
-  /** Another statement begins; what an earlier one has left unread is passed over elsewhere. */
+  /** Another statement begins; what an earlier one has left unread is skipped elsewhere. */
   void begin() {
     open = null;
   }

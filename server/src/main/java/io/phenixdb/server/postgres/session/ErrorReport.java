@@ -18,7 +18,7 @@ public final class ErrorReport {
 
   private ErrorReport() {}
 
-  /** Reports an error after which the session goes on; {@code at} is where it stands, or 0. */
+  /** Reports an error after which the session continues; {@code at} is its position, or 0. */
   static void error(ServerOutput out, DatabaseException error, int at) {
     report(out, "ERROR", error, at);
   }
@@ -89,7 +89,7 @@ public final class ErrorReport {
   }
 
   /**
-   * Where an error stands in the client's text, in characters from 1; 0 when nobody knows.
+   * The position of an error in the client's text, in characters from 1; 0 when unknown.
    *
    * @param statement null for an error outside of any text
    */

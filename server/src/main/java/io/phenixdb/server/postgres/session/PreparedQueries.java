@@ -117,7 +117,7 @@ final class PreparedQueries implements AutoCloseable {
     }
   }
 
-  /** The columns that the client is told; none of a COPY. */
+  /** The columns that are described to the client; none for a COPY. */
   private List<ResultColumn> columns(PreparedText prepared) {
 
     PreparedStatement statement = prepared.statement();

@@ -114,7 +114,7 @@ final class PreparedText implements AutoCloseable {
     }
   }
 
-  /** The columns of the statement's result as the client is told them. */
+  /** The columns of the statement's result as they are described to the client. */
   @SuppressWarnings("ReferenceEquality")
   List<ResultColumn> describedColumns() {
     List<ResultColumn> current = statement == null ? List.of() : statement.columns();

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** Executes portals and sends their results to the client. Confined to the session. */
 final class StatementRunner {
-  /** What is told with a number of rows behind it. */
+  /** The command tags that end with a row count. */
   private static final Set<String> COUNTED =
       Set.of(
           StatementTag.SELECT,
@@ -53,7 +53,7 @@ final class StatementRunner {
   }
 
   /**
-   * Runs a portal, or goes on with it.
+   * Runs a portal, or continues with it.
    *
    * @param alone whether the client has sent no other statement together with it
    * @param described whether the client knows the columns

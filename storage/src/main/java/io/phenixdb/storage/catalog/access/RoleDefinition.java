@@ -36,7 +36,7 @@ public record RoleDefinition(
     return new RoleDefinition(name, login, superuser, createRole, password, other);
   }
 
-  /** The same role without its verifier, for whoever may read about it. */
+  /** The same role without its verifier, for display. */
   public RoleDefinition withoutPassword() {
     return new RoleDefinition(name, login, superuser, createRole, null, memberOf);
   }

@@ -114,7 +114,7 @@ public final class RowPolicies {
   /**
    * Without a policy.
    *
-   * @throws DatabaseException 42704 when there is none of this name
+   * @throws DatabaseException 42704 for an unknown name
    */
   public RowPolicies without(long tableId, String name) {
     RowPolicy known = policy(tableId, name);

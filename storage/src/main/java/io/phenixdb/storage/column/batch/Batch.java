@@ -34,7 +34,7 @@ public final class Batch {
   /** Whose columns come behind those of this batch, and whose rows go with its rows. */
   private final @Nullable Batch right;
 
-  /** Which rows count; made of the mask when somebody asks for it. */
+  /** The selected rows, computed from the mask on demand. */
   private int @Nullable [] selection;
 
   private Batch(
@@ -179,8 +179,8 @@ public final class Batch {
   }
 
   /**
-   * The rows of this batch with those of another beside them. Nothing is copied before somebody
-   * reads it.
+   * The rows of this batch with those of another beside them. Columns are copied when they are
+   * first read.
    *
    * @param other as many rows
    */

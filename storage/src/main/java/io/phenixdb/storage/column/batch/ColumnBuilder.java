@@ -43,7 +43,7 @@ public final class ColumnBuilder {
     this(type, type.layout() == Layout.VECTOR ? MIN_ROWS_OF_VECTORS : MIN_ROWS);
   }
 
-  /** An empty column of the type with room for so many rows at first. */
+  /** An empty column of the type with room for this many rows at first. */
   public ColumnBuilder(DataType type, int rows) {
     this.type = type;
     this.layout = type.layout();

@@ -19,7 +19,7 @@ public final class HeapArrays {
 
   private HeapArrays() {}
 
-  /** Bytes of heap for an array whose elements take so many. */
+  /** Bytes of heap for an array whose elements take this many. */
   public static long bytes(long elementBytes) {
     return bytes(elementBytes, REGION_BYTES);
   }

@@ -16,7 +16,7 @@ public final class LongColumn implements ColumnVector {
 
   private final long first;
 
-  /** Ascending values once somebody wants them as an array. */
+  /** The ascending values as an array, created on demand. */
   private volatile long @Nullable [] written;
 
   private final long @Nullable [] nulls;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class NullBits {
   private NullBits() {}
 
-  /** Words that a bitmap over so many rows needs. */
+  /** Words that a bitmap over this many rows needs. */
   public static int words(int size) {
     return (size + 63) >> 6;
   }
@@ -25,7 +25,7 @@ public final class NullBits {
     nulls[row >> 6] |= 1L << row;
   }
 
-  /** A mask with a bit set for each of so many rows. */
+  /** A mask with a bit set for each of this many rows. */
   public static long[] all(int size) {
     long[] mask = new long[words(size)];
     Arrays.fill(mask, -1);

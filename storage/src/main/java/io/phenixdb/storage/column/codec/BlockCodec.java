@@ -265,7 +265,7 @@ public final class BlockCodec {
     };
   }
 
-  /** With a dictionary also what the column takes once somebody has asked for its bytes. */
+  /** For a dictionary-encoded column, this includes the bytes that it expands to on demand. */
   private static long memoryBytes(BytesColumn column) {
     BytesColumn dictionary = column.dictionary();
     return HeapArrays.bytes(column.byteCount())

@@ -130,7 +130,7 @@ public final class ByteReader {
    * Checks a count that the remaining bytes do not limit, because a run of any length takes only a
    * few.
    *
-   * @throws DatabaseException 53200 if the heap cannot hold so many numbers twice, as writing them
+   * @throws DatabaseException 53200 if the heap cannot hold these numbers twice, which writing them
    *     needed
    */
   public int fitting(long count) {

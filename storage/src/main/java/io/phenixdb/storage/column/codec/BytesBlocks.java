@@ -104,7 +104,7 @@ final class BytesBlocks {
     }
   }
 
-  /** Byte strings that lie one behind the other from a place on. */
+  /** Byte strings that are stored consecutively from an offset. */
   private record Values(EncodedNumbers lengths, int at, ByteReader in) implements EncodedColumn {
     @Override
     public void append(int row, ColumnBuilder out) {
@@ -150,7 +150,7 @@ final class BytesBlocks {
     return offsets;
   }
 
-  /** Where values end that lie in an array. */
+  /** The end offset of values that are stored in an array. */
   static int end(long end, ByteReader in) {
     if (end < 0 || end > Integer.MAX_VALUE - 8) {
       throw in.corrupt("values of " + end + " bytes");

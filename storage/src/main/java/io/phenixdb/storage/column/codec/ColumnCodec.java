@@ -97,7 +97,7 @@ public final class ColumnCodec {
   /**
    * Reads a column of {@code size} rows.
    *
-   * @param type the type that the column has by now; another layout or dimension is XX001
+   * @param type the column's current type; another layout or dimension is XX001
    */
   public static ColumnVector read(DataType type, int size, ByteReader in) {
     int layout = in.getByte();

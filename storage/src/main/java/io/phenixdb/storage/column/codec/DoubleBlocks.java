@@ -26,7 +26,7 @@ final class DoubleBlocks {
 
   private static final int SAMPLES = 32;
 
-  /** A prime by which samples lie off even distances. */
+  /** A prime that keeps samples from being evenly spaced. */
   private static final int SCATTER = 37;
 
   /** Bytes of an exception: its value and the way from the one before. */
@@ -189,7 +189,7 @@ final class DoubleBlocks {
     out.putLongs(words, 0, words.length);
   }
 
-  /** Puts the highest of so many bits behind the others, so that small and large stay apart. */
+  /** Puts the highest of this many bits behind the others, so that small and large stay apart. */
   private static long signLast(long first, int width) {
     long mask = -1L >>> Long.SIZE - width;
     return first << 1 & mask | first >>> width - 1;

@@ -54,7 +54,7 @@ sealed interface EncodedNumbers {
     }
   }
 
-  /** Numbers in words, with so many bits each and a base that is added. */
+  /** Bit-packed numbers with a base that is added to each. */
   record Packed(LongBuffer words, int bits, long base) implements EncodedNumbers {
     @Override
     public long get(int index) {

@@ -99,7 +99,7 @@ public final class InitialValue {
         type, 1, new ByteReader(Base64.getDecoder().decode(text), "the initial value"));
   }
 
-  /** A column that holds a value in each of so many rows. */
+  /** A column that holds a value in each of this many rows. */
   public static ColumnVector repeated(ColumnVector value, int rows) {
     return value.gather(new int[rows], rows);
   }

@@ -119,7 +119,7 @@ final class VectorBlocks {
     return (int) count;
   }
 
-  /** What so many components take. */
+  /** What this many components take. */
   static int bytes(int codec, int count, ByteReader in) {
     return switch (codec) {
       case FLOAT32 -> Math.multiplyExact(count, Float.BYTES);

@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads the native library of Zstandard where the temporary folder cannot hold it. zstd-jni unpacks
- * the library there at its first use, which fails for good when the folder is read-only or mounted
- * {@code noexec}, as Docker's tmpfs and hardened hosts have it. Thread-safe.
+ * the library there at its first use, which fails permanently when the folder is read-only or
+ * mounted {@code noexec}, as Docker's tmpfs and hardened hosts have it. Thread-safe.
  */
 public final class ZstdLibrary {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZstdLibrary.class);
 
-  /** The system property by which zstd-jni is told another folder. */
+  /** The system property that sets the folder of zstd-jni. */
   private static final String FOLDER_PROPERTY = "ZstdTempFolder";
 
   /** Whether it is loaded, or will load by itself. A library belongs to the whole process. */

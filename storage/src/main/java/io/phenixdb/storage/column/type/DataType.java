@@ -348,7 +348,7 @@ public record DataType(
     return new DataType(TypeKind.ARRAY, UNBOUNDED, 0, null, component);
   }
 
-  /** How values of this type lie in a column vector. */
+  /** How values of this type are stored in a column vector. */
   public Layout layout() {
     return switch (kind) {
       case NULL,

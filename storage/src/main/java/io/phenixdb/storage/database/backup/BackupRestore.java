@@ -72,8 +72,8 @@ public final class BackupRestore {
   }
 
   /**
-   * Restores. What nobody can read any more, because its schema was dropped after the backup, is
-   * left out: its tables are empty then.
+   * Restores the backup. The data of a schema that was dropped since cannot be decrypted, so its
+   * tables are empty.
    *
    * @param source the encryption of the backup, which the database has too
    * @throws DatabaseException 58P01, 55000 or 0A000 when there is no complete backup that this
@@ -274,7 +274,7 @@ public final class BackupRestore {
         : folder.resolveSibling(Sharding.folder(Path.of(""), shard)).resolve("wal");
   }
 
-  /** Copies a file; false when nobody can read it any more. */
+  /** Copies a file; returns false if its key was destroyed. */
   private boolean copyFile(BackupFiles.Item item) throws IOException {
     Path from = request.backup().resolve(item.path());
     String lost = encryption.lostSchema(from);

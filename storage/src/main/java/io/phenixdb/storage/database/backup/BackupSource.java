@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a running database that a backup reads.
  *
- * @param manifest whose files nobody deletes while the backup runs
+ * @param manifest whose files are retained while the backup runs
  * @param local folder of HOT and WARM segments and end marks
  * @param cold folder of COLD segments
  * @param elsewhere the store of those COLD segments that are no files of that folder
- * @param logFolders the log and its archive; nobody deletes a record after the manifest
+ * @param logFolders the log and its archive; the records after the manifest are retained
  * @param logEnd notes the end of the log once the segments are copied
  * @param keys gives the backup what it needs to be read, if the database is encrypted
  */

@@ -43,8 +43,7 @@ public final class BackupVerifier {
   }
 
   /**
-   * Verifies a backup. What nobody can read any more, because its schema was dropped, is passed
-   * over.
+   * Verifies a backup. The data of dropped schemas cannot be decrypted, and is skipped.
    *
    * @throws DatabaseException 58P01, 55000 or 0A000 when there is no complete backup that this
    *     release reads; XX001 naming file and offset of the first damage, and the number of all

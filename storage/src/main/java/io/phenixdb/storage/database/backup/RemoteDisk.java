@@ -35,7 +35,7 @@ final class RemoteDisk extends ForwardingDisk {
   private final Path scratch;
   private final RemoteStore store;
 
-  /** The objects that are known, with their sizes; null before anybody has asked. */
+  /** The objects that are known, with their sizes; null until first use. */
   private @Nullable Map<String, Long> sizes;
 
   /** The number of the newest BACKUP.json, 0 when there is none. */
@@ -287,7 +287,7 @@ final class RemoteDisk extends ForwardingDisk {
     }
   }
 
-  /** Nobody is kept out: of two backups, the second to end is refused. */
+  /** Takes no lock: of two concurrent backups, the second to end is refused. */
   @Override
   public @Nullable DiskLock lock(Path file) throws IOException {
     return isHere(file) ? local.lock(file) : () -> {};

@@ -115,7 +115,7 @@ final class RestoredLog {
     return Math.max(lastIndex, base.appliedIndex()) >= base.endIndex();
   }
 
-  /** Whether the log is known to go on to the wanted moment, if there is one. */
+  /** Whether the log is known to reach the recovery target, if there is one. */
   boolean reachesMoment() {
     return !(request.untilMillis() instanceof Long until) || passed || until <= knownMillis();
   }

@@ -237,7 +237,7 @@ public final class EdgeLearner implements AutoCloseable {
     return Arrays.copyOf(rows, count);
   }
 
-  /** Lets go of row versions that are kept. */
+  /** Releases row versions that are kept. */
   @Override
   public synchronized void close() {
     Transaction held = keeper;

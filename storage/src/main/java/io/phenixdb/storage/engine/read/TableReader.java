@@ -24,7 +24,7 @@ public interface TableReader {
   /** What {@link #lookup} reports for a key without a row. */
   long NO_ROW = Long.MIN_VALUE;
 
-  /** The {@link #version} of a state that nobody else sees. */
+  /** The {@link #version} of a state that is private to a transaction. */
   long NO_VERSION = -1;
 
   TableDefinition table();
@@ -107,7 +107,7 @@ public interface TableReader {
   Batch fetch(long[] rowIds, int count, int[] columns, ScanStatistics statistics);
 
   /**
-   * The same for candidates that may be passed over: it is not recorded that they were read, and
+   * The same for candidates that may be skipped: it is not recorded that they were read, and
    * nothing is learned from it.
    */
   default Batch peek(long[] rowIds, int count, int[] columns, ScanStatistics statistics) {

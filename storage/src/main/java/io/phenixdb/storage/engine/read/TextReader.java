@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 public interface TextReader {
 
   /**
-   * A query with what its words count at this moment: whoever uses the same one gets the same
-   * scores.
+   * A query with the current weights of its terms, so that all its users get the same scores.
    *
    * @param scorer puts the query to single texts
    */
@@ -49,7 +48,8 @@ public interface TextReader {
   /**
    * The same with a filter that is asked about candidates.
    *
-   * @return null when it had better be put to all rows: it accepts few of those that match best
+   * @return null if the filter should be evaluated on all rows first, because it accepts few of the
+   *     best matches
    */
   @Nullable TextMatches bestAsking(Prepared query, int limit, BatchFilter filter);
 

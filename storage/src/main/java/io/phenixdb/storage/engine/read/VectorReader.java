@@ -29,7 +29,8 @@ public interface VectorReader {
    * rows.
    *
    * @param accuracyPercent as there
-   * @return null when it had better be put to all rows: it accepts few near the query
+   * @return null if the filter should be evaluated on all rows first, because it accepts few near
+   *     the query
    */
   @MethodId(551658440)
   @Nullable VectorMatches nearestAsking(

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  * @param untilMillis the latest one
  * @param gap whether records of the log are missing between this backup and the one before, so that
  *     no moment between them can be restored
- * @param lostSchemas those whose rows nobody can read any more: they were dropped since, and their
- *     keys destroyed
+ * @param lostSchemas the schemas that were dropped since, whose keys are destroyed
  */
 public record BackupReport(
     long files,

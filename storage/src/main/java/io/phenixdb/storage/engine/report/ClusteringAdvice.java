@@ -7,6 +7,6 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
  *
  * @param scans the filtered scans that were counted
  * @param saving the share of their rows that they would skip, 0 to 1
- * @param pays whether the rows that they read in vain have cost more than the rewrite would
+ * @param pays whether the rows that they read needlessly have cost more than the rewrite would
  */
 public record ClusteringAdvice(ColumnDefinition column, long scans, double saving, boolean pays) {}

@@ -18,7 +18,7 @@ public record TierUsage(TierPlace place, long rows, long bytes, int segments) {
     return new TierUsage(place, rows + other.rows, bytes + other.bytes, segments + other.segments);
   }
 
-  /** The tier, or the one that a tier of one's own is a part of. */
+  /** The tier, or the one that a user-defined tier is a part of. */
   public Tier tier() {
     return place.tier();
   }

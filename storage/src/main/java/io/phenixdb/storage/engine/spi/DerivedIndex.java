@@ -53,7 +53,7 @@ public interface DerivedIndex extends AutoCloseable {
     return 0;
   }
 
-  /** Makes {@link #maintain} train and calibrate it again, while searches go on. */
+  /** Makes {@link #maintain} train and calibrate it again, while searches continue. */
   default void retrain() {}
 
   /** Tells it where the tables' rows are, before it is loaded or restored. */
@@ -85,7 +85,7 @@ public interface DerivedIndex extends AutoCloseable {
     return info().entries();
   }
 
-  /** Writes what it has built, without what the tables hold. Commits go on meanwhile. */
+  /** Writes what it has built, without what the tables hold. Commits continue meanwhile. */
   default void save(StructureWriter out) throws IOException {}
 
   /**
@@ -99,7 +99,7 @@ public interface DerivedIndex extends AutoCloseable {
     rows.all();
   }
 
-  /** A comparison with its tables' rows; null where the number of entries is all that is told. */
+  /** A comparison with its tables' rows; null if only the number of entries can be compared. */
   default @Nullable RowComparison comparison() {
     return null;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Compares an index with the rows that a snapshot sees, for {@code CHECK DATABASE}: the rows first,
- * all of them, then the result. Commits go on meanwhile. Confined to one thread.
+ * all of them, then the result. Commits continue meanwhile. Confined to one thread.
  */
 public interface RowComparison {
 

@@ -16,7 +16,7 @@ final class CardMemory implements AutoCloseable {
     return card;
   }
 
-  /** The address of so many floats or ints. */
+  /** The address of this many floats or ints. */
   long words(long count) {
     long address = card.allocate(count * Integer.BYTES);
     addresses.push(address);

@@ -18,7 +18,7 @@ record KeyBounds(Ranking ranking) {
 
   private static final float GREATEST_NORM = 1e30f;
 
-  /** Bounds the relative difference of two results for a sum over so many components. */
+  /** Bounds the relative difference of two results for a sum over this many components. */
   static float margin(int dimension) {
     return (dimension + 8) * 0x1p-22f;
   }

@@ -15,7 +15,7 @@ final class StoreAccelerator implements Accelerator {
   /** Scans by the processor before a store is copied, which costs about as much as they did. */
   private static final int SCANS_BEFORE_COPY = 2;
 
-  /** The card pays while the processor is left with at most one tile in so many. */
+  /** The card pays while the processor is left with at most one tile in this many. */
   private static final int LEFT_TO_PROCESSOR = 4;
 
   /** Routings in a row that took longer on the card, after which it gets no more. */

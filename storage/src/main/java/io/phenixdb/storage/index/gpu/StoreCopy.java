@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #written} is called by the store's writer, all else under the lock of the {@link Gpu}.
  */
 final class StoreCopy {
-  /** Room is made for one part in so many more, and made anew when as much is lacking. */
+  /** Room is made for one part in this many more, and recreated when as much is lacking. */
   private static final int GROWTH = 8;
 
   private final VectorStore store;
@@ -78,7 +78,7 @@ final class StoreCopy {
     return tiles;
   }
 
-  /** Copies what is lacking, at most so many slots; returns the tiles that are complete then. */
+  /** Copies what is lacking, at most this many slots; returns the tiles that are complete then. */
   private int update(Tiles room, int mostSlots) {
     int end = Math.min(store.end() / Tiles.WIDTH, room.count()) * Tiles.WIDTH;
     int[] slots = {};
@@ -109,7 +109,7 @@ final class StoreCopy {
     store.read(slot, out, offset);
   }
 
-  /** Frees the copy; a search makes it anew. */
+  /** Frees the copy; a search makes it again. */
   void release() {
     CardMemory allocated = memory;
     memory = null;

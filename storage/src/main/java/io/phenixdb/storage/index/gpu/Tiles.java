@@ -46,7 +46,7 @@ final class Tiles {
     return (WIDTH * (dimension + 1L) + 1) * Float.BYTES;
   }
 
-  /** Tiles that there is room for. */
+  /** The capacity in tiles. */
   int count() {
     return count;
   }

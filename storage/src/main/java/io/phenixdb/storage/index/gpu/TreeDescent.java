@@ -19,7 +19,7 @@ final class TreeDescent {
   private static final int BATCH_FLOATS = 1 << 22;
   private static final int BATCH_VECTORS = 1 << 14;
 
-  /** One vector in so many is checked. */
+  /** One vector in this many is checked. */
   private static final int CHECKED = 256;
 
   /** Words of a vector's way, and the places in it. */

@@ -266,7 +266,7 @@ public final class HashIndex {
     }
   }
 
-  /** Replaces a shard with two that each have room for so many keys. */
+  /** Replaces a shard with two that each have room for this many keys. */
   private void split(HashShard old, int hash, int keys) {
     HashShard low = new HashShard(longKeys, old.depth + 1, keys);
     HashShard high = new HashShard(longKeys, old.depth + 1, keys);

@@ -42,7 +42,7 @@ final class HashShard {
 
   private long maxRowId;
 
-  /** An empty shard with room for so many keys. */
+  /** An empty shard with room for this many keys. */
   HashShard(boolean longKeys, int depth, int keys) {
     this(longKeys, depth, new long[4 * Integer.highestOneBit(Math.max(2, keys * 8 / 5))]);
   }

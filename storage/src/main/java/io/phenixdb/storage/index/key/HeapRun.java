@@ -11,7 +11,7 @@ final class HeapRun extends KeyRun {
   private static final int[] NO_ENDS = {};
   private static final byte[] NO_BYTES = {};
 
-  /** A run is hashed once it has had one lookup for so many entries. */
+  /** A run is hashed once it has had one lookup for this many entries. */
   private static final int ENTRIES_A_LOOKUP = 16;
 
   private final long[] heads;

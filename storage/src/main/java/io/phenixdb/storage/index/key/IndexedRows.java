@@ -21,7 +21,7 @@ public interface IndexedRows {
   /** Where keys go that do not fit in memory, or null when they must stay there. */
   @Nullable ScratchFiles files();
 
-  /** Whether the sorted keys of so many more rows may stay in memory. */
+  /** Whether the sorted keys of this many more rows may stay in memory. */
   boolean fitInMemory(long rows);
 
   /** About how much memory a sort may take. */

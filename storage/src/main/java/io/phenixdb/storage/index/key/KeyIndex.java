@@ -131,7 +131,7 @@ public final class KeyIndex {
     };
   }
 
-  /** Prepares the hash table, if there is one, for so many more rows. Writer only. */
+  /** Prepares the hash table, if there is one, for this many more rows. Writer only. */
   void reserve(long rows) {
     if (hash != null) {
       hash.reserve(rows);

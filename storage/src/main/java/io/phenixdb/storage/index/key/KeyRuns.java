@@ -16,7 +16,7 @@ public record KeyRuns(List<MappedRun> all, long below) {
   /** Nothing in files. */
   public static final KeyRuns NONE = new KeyRuns(List.of(), 0);
 
-  /** Runs are merged until each is so many times larger than all newer ones together. */
+  /** Runs are merged until each is this many times larger than all newer ones together. */
   private static final int GROWTH = 4;
 
   /** So many runs of like size are merged where each key can be in only one of them. */

@@ -181,7 +181,7 @@ public final class OrderedIndex {
 
   /**
    * Merges the large runs in the heap that are due, and rewrites those with many dead entries.
-   * Readers and commits go on meanwhile.
+   * Readers and commits continue meanwhile.
    */
   public void maintain() {
     List<KeyRun> heap = state.heap;

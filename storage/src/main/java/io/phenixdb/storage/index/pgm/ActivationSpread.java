@@ -60,7 +60,7 @@ public final class ActivationSpread {
   /**
    * Spreads activation.
    *
-   * @param seeds invisible ones are passed over
+   * @param seeds invisible ones are skipped
    * @param decay what remains of activation after a hop, above 0 and at most 1
    * @param threshold activation below which a vertex does not fire and is not reported, at least 0
    * @param maxHops at least 0

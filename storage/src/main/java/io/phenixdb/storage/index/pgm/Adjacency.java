@@ -81,7 +81,7 @@ public final class Adjacency {
     }
   }
 
-  /** Notes edges that nobody can see any more. */
+  /** Notes edges that no snapshot can see any more. */
   public void purge(long[] rowIds, int count) {
     synchronized (writeLock) {
       for (int i = 0; i < count; i++) {
@@ -131,8 +131,8 @@ public final class Adjacency {
   }
 
   /**
-   * Writes the edges whose rows come before an id, both ways; purged ones are left out. Commits go
-   * on meanwhile.
+   * Writes the edges whose rows come before an id, both ways; purged ones are left out. Commits
+   * continue meanwhile.
    *
    * @param vertexCount exclusive upper bound of the vertices of these edges
    */

@@ -23,7 +23,7 @@ public final class Expansion {
     return 20L * origins.length;
   }
 
-  /** Forgets all but the first so many edges. */
+  /** Forgets all but the first this many edges. */
   public void truncate(int edges) {
     count = edges;
   }

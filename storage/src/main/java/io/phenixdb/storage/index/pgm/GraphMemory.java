@@ -16,7 +16,7 @@ public interface GraphMemory {
   GraphMemory HEAP =
       bytes -> MemorySegment.ofArray(new long[Math.toIntExact(Math.ceilDiv(bytes, Long.BYTES))]);
 
-  /** Zeros in the machine's byte order; the memory lives as long as somebody refers to it. */
+  /** Zeros in the machine's byte order; the memory lives as long as it is referenced. */
   MemorySegment allocate(long bytes);
 
   /** In files, but for what is smaller than {@code fileBytes}. */

@@ -28,7 +28,7 @@ public interface SearchGuard {
   void check();
 
   /**
-   * Tells how many bytes the computation holds by now in total; 0 at its end.
+   * Reports the total bytes that the computation holds; 0 at its end.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 53200 when that is too much
    */
@@ -37,7 +37,7 @@ public interface SearchGuard {
   /**
    * Tells how far the computation is, for those who watch it.
    *
-   * @param total what {@code done} will be at the end, or -1 when nobody knows
+   * @param total what {@code done} will be at the end, or -1 when unknown
    */
   default void progress(long done, long total) {}
 

@@ -11,7 +11,7 @@ public final class SpreadActivation {
   /**
    * What is asked for.
    *
-   * @param seeds invisible ones are passed over
+   * @param seeds invisible ones are skipped
    * @param decay what remains of activation after a hop, above 0 and at most 1
    * @param threshold activation below which a vertex does not fire and is not reported, at least 0
    * @param maxHops at least 0

@@ -44,7 +44,7 @@ public final class VertexDirectory {
   /** Row versions other than the latest, oldest first, of the few vertices that have some. */
   private final ConcurrentHashMap<Integer, long[]> olderRows = new ConcurrentHashMap<>();
 
-  /** A directory of so many vertex tables. */
+  /** A directory of this many vertex tables. */
   @SuppressWarnings({"unchecked", "rawtypes"})
   public VertexDirectory(int vertexTables, GraphMemory memory) {
     vertices = new GrowingRecords(memory, VERTEX_BYTES);
@@ -188,7 +188,7 @@ public final class VertexDirectory {
     return rows == null ? NONE : rows;
   }
 
-  /** Forgets older versions that nobody can see any more. */
+  /** Forgets older versions that no snapshot can see any more. */
   public void forgetRows(LongPredicate purged) {
     for (Integer vertex : olderRows.keySet()) {
       olderRows.computeIfPresent(vertex, (key, rows) -> without(rows, purged));

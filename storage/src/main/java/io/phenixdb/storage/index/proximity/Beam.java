@@ -12,7 +12,7 @@ import java.util.Arrays;
  * to one thread.
  */
 final class Beam {
-  /** The reach adds at most so many nodes, and so many more for each of the width. */
+  /** The reach adds at most this many nodes, and this many more for each of the width. */
   private static final int MAX_REACHED = 1024;
 
   private static final int MAX_WIDENING = 4;
@@ -47,8 +47,8 @@ final class Beam {
   }
 
   /**
-   * Appends the nearest other nodes up to an estimate, at most so many. Returns whether there were
-   * any.
+   * Appends the nearest other nodes up to an estimate, at most this many. Returns whether there
+   * were any.
    */
   boolean admit(float bound, int most) {
     if (most <= 0) {

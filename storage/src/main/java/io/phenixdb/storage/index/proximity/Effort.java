@@ -27,7 +27,7 @@ record Effort(double margin, double wideMargin, double cost, double wideCost, do
                         wideMargin / margin, Math.log10((double) width / HeldBackQueries.K)));
   }
 
-  /** The width of a walk that costs so many estimates. */
+  /** The width of a walk that costs this many estimates. */
   double widthFor(double estimates) {
     return HeldBackQueries.K
         * Math.pow(estimates / cost, 1 / Math.clamp(Math.log10(wideCost / cost), 0.5, 1));

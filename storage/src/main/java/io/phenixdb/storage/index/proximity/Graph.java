@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * Searches estimate its distance until the background has linked it.
  *
  * <p>Thread-safe. This object's lock guards changes to nodes and codes, and {@link #linking} is
- * taken before it. A reader may see a list of links that mixes two versions, which does no harm to
- * a search.
+ * taken before it. A reader may see a list of links that mixes two versions, which is harmless to a
+ * search.
  */
 final class Graph {
-  /** The sketches take at most one part in so many of the heap. */
+  /** The sketches take at most one part in this many of the heap. */
   private static final int SKETCH_HEAP_SHARE = 16;
 
   private final VectorStore store;

@@ -11,7 +11,7 @@ public final class GraphBudget {
   private final Map<ProximityIndex, Long> reserved = new HashMap<>();
   private long reservedBytes;
 
-  /** A budget of so many bytes. */
+  /** A budget of this many bytes. */
   public GraphBudget(long limitBytes) {
     this(bytes -> bytes <= limitBytes);
   }

@@ -124,7 +124,8 @@ final class GraphBuild {
   }
 
   /**
-   * Links up to so many of the nodes that were added to a finished graph, and returns their number.
+   * Links up to this many of the nodes that were added to a finished graph, and returns their
+   * number.
    */
   static int extend(Graph graph, int most) {
     Graph.Links before = graph.links();
@@ -176,7 +177,7 @@ final class GraphBuild {
         });
   }
 
-  /** Nodes of the first pass that are spread over so many nodes. */
+  /** Nodes of the first pass that are spread over this many nodes. */
   static int[] entries(int nodes) {
     int coarse = Math.ceilDiv(nodes, STRIDES[0]);
     int[] spread = new int[Math.min(coarse, (int) Math.sqrt(nodes) / 4 + 1)];

@@ -23,7 +23,7 @@ final class GraphSearch {
   private static final int TESTED = NodeKey.ACCEPTED | NodeKey.DONE;
   private static final int MAX_BATCH = 2048;
 
-  /** A scan begins with so many rows, by their sketches, for each place of its beam. */
+  /** A scan begins with this many rows, by their sketches, for each place of its beam. */
   private static final int FIRST_SKETCHED = 5;
 
   private final Graph graph;
@@ -201,7 +201,7 @@ final class GraphSearch {
     return beam.has(place, NodeKey.ACCEPTED);
   }
 
-  /** Tests up to so many nodes from a place on, and asks the batch filter once. */
+  /** Tests up to this many nodes from a place on, and asks the batch filter once. */
   private void test(int from, int most, float cutoff, SearchGoal goal) {
     int taken = 0;
     for (int place = from;

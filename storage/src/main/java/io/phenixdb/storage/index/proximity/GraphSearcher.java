@@ -21,12 +21,12 @@ final class GraphSearcher {
   /** The cost of an estimate in a scan, relative to one in a walk. */
   private static final double SCAN_COST = 0.5;
 
-  /** A beam may be as wide as this, plus one in so many of all nodes. */
+  /** A beam may be as wide as this, plus one in this many of all nodes. */
   private static final int FREE_WIDTH = 128;
 
   private static final int WIDTH_SHARE = 64;
 
-  /** A set of up to so many rows for each wanted one is ranked exactly. */
+  /** A set of up to this many rows for each wanted one is ranked exactly. */
   private static final int RANKED_PER_ROW = 4;
 
   private static final int POOLED = 32;

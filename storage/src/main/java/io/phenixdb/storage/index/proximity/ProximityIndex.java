@@ -141,7 +141,7 @@ public final class ProximityIndex {
         : null;
   }
 
-  /** Whether walks answer searches of an accuracy that have to look at so many nearest rows. */
+  /** Whether walks answer searches of an accuracy that have to look at this many nearest rows. */
   public boolean walks(int accuracyPercent, double rows) {
     return effort(accuracyPercent, rows) != null;
   }
@@ -308,7 +308,7 @@ public final class ProximityIndex {
    * The nearest rows for a goal that has none yet, or null if the index should find them in another
    * way.
    *
-   * @param treeCodes the codes that the tree scans to look at so many nearest rows
+   * @param treeCodes the codes that the tree scans to look at this many nearest rows
    */
   public @Nullable VectorMatches nearest(
       SearchGoal goal, int accuracyPercent, DoubleUnaryOperator treeCodes) {

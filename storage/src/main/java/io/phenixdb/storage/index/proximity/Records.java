@@ -34,7 +34,7 @@ final class Records {
    */
   private volatile int @Nullable [][] cache;
 
-  /** For records of so many ints. */
+  /** For records of this many ints. */
   Records(int stride) {
     this.stride = stride;
   }
@@ -51,7 +51,7 @@ final class Records {
     return Math.ceilDiv(records, MASK + 1);
   }
 
-  /** Adds zeroed records until there are at least so many. */
+  /** Adds zeroed records until there are at least this many. */
   synchronized void reserve(int records) {
     while (pages.length < pagesFor(records)) {
       install(pages.length, Page.allocate(pageBytes()));

@@ -20,7 +20,7 @@ final class SketchScan {
     this.lowerBounds = lowerBounds;
   }
 
-  /** A squared distance that about so many rows may be within. */
+  /** A squared distance that about this many rows may be within. */
   float boundOf(int count) {
     long[] sample = new long[rowIds.length / SAMPLE_STRIDE];
     int place = count / SAMPLE_STRIDE;

@@ -40,7 +40,7 @@ final class Sketches {
 
   private volatile long bytes;
 
-  /** A cache of at most {@code maxBytes} for codes of so many components. */
+  /** A cache of at most {@code maxBytes} for codes of this many components. */
   Sketches(Nodes nodes, Records codes, int length, long maxBytes) {
     this.nodes = nodes;
     this.codes = codes;

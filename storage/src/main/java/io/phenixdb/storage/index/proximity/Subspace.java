@@ -33,7 +33,7 @@ final class Subspace {
   /** The tails of nearest neighbours differ by about this share of those of the sampled pairs. */
   private static final float NEAREST_TAILS = 0.6f;
 
-  /** One pair in so many is kept out of the training, to measure that share. */
+  /** One pair in this many is kept out of the training, to measure that share. */
   private static final int HELD_OUT = 8;
 
   private final float[][] axes;

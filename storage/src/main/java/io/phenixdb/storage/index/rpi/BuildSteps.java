@@ -15,7 +15,7 @@ record BuildSteps(VectorStore store, IndexSpace space, TreeMethod method, int[] 
   /** Vectors that are built or inserted at once. */
   static final int AT_ONCE = 1 << 16;
 
-  /** The part: one in so many. */
+  /** The part: one in this many. */
   private static final int PART = 4;
 
   private static final int RUNS = 1 << 13;

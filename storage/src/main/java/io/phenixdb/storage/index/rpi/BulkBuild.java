@@ -67,7 +67,7 @@ final class BulkBuild {
   }
 
   /**
-   * The same leaves with their centroids in the middle of what they hold by now, next to each other
+   * The same leaves with their centroids in the middle of their current vectors, next to each other
    * in memory, under new inner nodes. O(n) distances. The result has no numbers.
    */
   static Node refined(Node root, LeafEncoding encoding, TreeShape shape) {
@@ -165,7 +165,7 @@ final class BulkBuild {
     return leaves;
   }
 
-  /** Clusters of so many vectors: as few as leave full levels below. */
+  /** Clusters of this many vectors: as few as leave full levels below. */
   private int clusters(int count) {
     double leaves = (double) count / shape.targetLeaf();
     double below = 1;

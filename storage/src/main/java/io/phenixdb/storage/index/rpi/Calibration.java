@@ -32,7 +32,7 @@ record Calibration(int leafCount, int[][] leaves, float[] slacks, double[] recal
     return ACCURACIES[level];
   }
 
-  /** Positions that there are. */
+  /** The number of positions. */
   static int levels() {
     return ACCURACIES.length;
   }

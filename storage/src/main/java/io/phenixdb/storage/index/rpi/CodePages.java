@@ -16,7 +16,7 @@ final class CodePages {
 
   private CodePages() {}
 
-  /** The blocks of a full page, for codes of so many bytes. */
+  /** The blocks of a full page, for codes of this many bytes. */
   static int blocks(int groups) {
     return Math.max(1, TARGET_BYTES / (groups * VectorKernels.BLOCK));
   }
@@ -82,7 +82,7 @@ final class CodePages {
         + VectorKernels.blockPosition(position & 63);
   }
 
-  /** Reads the pages of so many codes, a multiple of 64. */
+  /** Reads the pages of this many codes, a multiple of 64. */
   static Page[] read(StructureReader in, int capacity, int groups) {
     int perPage = codes(groups);
     Page[] pages = new Page[Math.ceilDiv(capacity, perPage)];

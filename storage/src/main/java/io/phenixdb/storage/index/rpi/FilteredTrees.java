@@ -45,7 +45,7 @@ final class FilteredTrees {
   private record Entry(int searches, @Nullable TreeState state, int bytes) {}
 
   /**
-   * The state to search for rows that a filter accepts: the given one until the filter has come
+   * The state to search for rows that a filter accepts: the given one until the filter was used
    * often enough.
    *
    * @param size vectors in the index

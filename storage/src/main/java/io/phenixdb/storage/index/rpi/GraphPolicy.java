@@ -44,7 +44,7 @@ record GraphPolicy(ProximityIndex graph, TreeState tree, Calibration calibration
     return Double.isNaN(calibration.recall(99)) && size >= Calibrator.MIN_VECTORS;
   }
 
-  /** The codes that the tree scans for so many rows. */
+  /** The codes that the tree scans for this many rows. */
   double treeCodes(int accuracyPercent, double k) {
     return (double) calibration.effort(accuracyPercent, k, tree.leafCount()).leaves()
         * size

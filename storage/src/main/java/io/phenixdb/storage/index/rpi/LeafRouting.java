@@ -22,7 +22,7 @@ final class LeafRouting {
 
   private static final int CHECKED_MORE = 16;
 
-  /** Candidates are thinned out when there are so many times more than are of use. */
+  /** Candidates are thinned out when there are this many times more than are of use. */
   private static final int THINNED_FROM = 4;
 
   private static final int CHILD_BITS = 6;
@@ -263,7 +263,7 @@ final class LeafRouting {
     return KeySelection.value(leafKeys[place]);
   }
 
-  /** Lets go of nodes, so that a pooled object keeps no old version of the tree alive. */
+  /** Releases nodes, so that a pooled object keeps no old version of the tree alive. */
   void clear() {
     Arrays.fill(opened, 0, openedCount, null);
     openedCount = 0;

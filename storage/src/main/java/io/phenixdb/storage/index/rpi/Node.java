@@ -5,6 +5,6 @@ sealed interface Node permits InnerNode, Leaf {
   /** The number by which the editor knows the node through all its versions. */
   int id();
 
-  /** The mean of what lies below, in index space. */
+  /** The mean of the vectors of the subtree, in index space. */
   float[] centroid();
 }

@@ -91,7 +91,7 @@ public final class RpiIndex implements VectorIndex {
   /** Vectors inserted beyond those; negative while some of those are to come. */
   private long insertedSinceBuild;
 
-  /** Whether the tree is to be refined once all have come. */
+  /** Whether the tree is to be refined once all vectors are added. */
   private boolean filling;
 
   /** Whether rows come that are arranged afterwards. */
@@ -245,7 +245,7 @@ public final class RpiIndex implements VectorIndex {
     }
   }
 
-  /** Moves the oldest fresh vectors into the tree, or makes it anew when it holds few. */
+  /** Moves the oldest fresh vectors into the tree, or rebuilds it when it holds few. */
   private void drainFresh() {
     FreshSlots fresh = state.fresh();
     if (fresh.count() == 0) {
@@ -301,8 +301,8 @@ public final class RpiIndex implements VectorIndex {
   }
 
   /**
-   * Makes the tree anew over what it holds and what is fresh. Of many vectors it takes a part, and
-   * the others are fresh again.
+   * Rebuilds the tree over its vectors and the fresh ones. If there are many, it takes a part, and
+   * the others become fresh again.
    */
   private void build(FreshSlots fresh) {
     int[] live = fresh.liveAmongFirst(fresh.count(), store);
@@ -320,7 +320,7 @@ public final class RpiIndex implements VectorIndex {
     upkeep.rebuilt(slots.length - waiting.length);
   }
 
-  /** The space for a new tree: all vectors fit, and longer ones too where such have come before. */
+  /** The space for a new tree: all vectors fit, and longer ones too if such were seen before. */
   private IndexSpace nextSpace() {
     float largest = store.largestSquaredNorm();
     float before = state.space().squaredNormBound();

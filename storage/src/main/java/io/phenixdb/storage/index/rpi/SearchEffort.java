@@ -16,13 +16,13 @@ record SearchEffort(int leaves, int beam, float slack) {
   /** Nodes that are opened for few leaves too: one costs less than a leaf that is missed. */
   private static final int LEAST_BEAM = 64;
 
-  /** Effort that scans so many leaves. */
+  /** Effort that scans this many leaves. */
   static SearchEffort of(int leaves, float slack) {
     return new SearchEffort(leaves, Math.max(LEAST_BEAM, leaves), slack);
   }
 
   /**
-   * The effort for so many rows, given the one for ten. Of few rows all are near the bound, where
+   * The effort for this many rows, given the one for ten. Of few rows all are near the bound, where
    * an estimate that is too high loses them, and the bound lets little through.
    */
   SearchEffort forRows(int k) {

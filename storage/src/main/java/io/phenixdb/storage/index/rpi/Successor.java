@@ -31,7 +31,7 @@ final class Successor {
     this.making = making;
   }
 
-  /** Notes that vectors have come into the tree in use. Under the lock. */
+  /** Notes that vectors were added to the tree in use. Under the lock. */
   void insert(int[] slots) {
     inserted.add(slots);
   }

@@ -62,7 +62,7 @@ final class TreeEditor {
     splitOversized();
   }
 
-  /** An editor of a version of this tree, refined after many vectors have come. Thread-safe. */
+  /** An editor of a version of this tree, refined after many vectors were added. Thread-safe. */
   TreeEditor refined(Node version) {
     return new TreeEditor(
         store, space(), codec(), shape, BulkBuild.refined(version, encoding, shape));

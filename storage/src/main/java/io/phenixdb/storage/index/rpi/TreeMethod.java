@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** The differences between the index methods that use a tree of clusters. Immutable. */
 interface TreeMethod {
-  /** The tree over so many vectors. */
+  /** The tree over this many vectors. */
   TreeShape shape(long vectors);
 
   /**

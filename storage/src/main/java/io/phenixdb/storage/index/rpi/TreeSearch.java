@@ -33,7 +33,7 @@ final class TreeSearch {
 
   /**
    * Leaves that are scanned for each one up to the last that was of use: a search whose answer
-   * still changes late goes on.
+   * still changes late continues.
    */
   private static final int PATIENCE = 2;
 

@@ -22,7 +22,7 @@ final class WideningSearch {
     this.store = store;
   }
 
-  /** Lets go of scratch objects that no longer fit the tree. */
+  /** Releases scratch objects that no longer fit the tree. */
   void clear() {
     pool.clear();
   }

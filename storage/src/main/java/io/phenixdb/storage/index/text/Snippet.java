@@ -8,10 +8,10 @@ import java.util.List;
  *
  * @param start before each of them
  * @param stop behind it
- * @param mostWords words of the piece, as they are told apart by the language
+ * @param mostWords words of the piece, as the language tokenizes them
  */
 public record Snippet(String start, String stop, int mostWords) {
-  /** As PostgreSQL marks them unless it is told otherwise. */
+  /** PostgreSQL's default markup. */
   public static final Snippet DEFAULT = new Snippet("<b>", "</b>", 35);
 
   /** Words before the first one that is marked. */

@@ -28,7 +28,7 @@ final class Synonyms {
   /** The phrases among them, by their first words. */
   private final Map<String, Set<TextQuery.Phrase>> phrases = new HashMap<>();
 
-  /** Every text has a meaning; members that are stop words alone are passed over. */
+  /** Every text has a meaning; members that are stop words alone are skipped. */
   Synonyms(String text, @Nullable TextAnalyzer analyzer) {
     for (String written : GROUP_END.split(text, -1)) {
       List<TextQuery> group = new ArrayList<>();

@@ -77,7 +77,7 @@ public enum TextLanguage {
   }
 
   /**
-   * The language of a name, in any case; {@code pg_catalog.} before it is passed over.
+   * The language of a name, in any case; {@code pg_catalog.} before it is skipped.
    *
    * @throws DatabaseException 42704 when there is none
    */

@@ -37,8 +37,8 @@ public sealed interface TextQuery {
   }
 
   /**
-   * Texts with a word that is one of some, or differs from one by so many typing errors at most: a
-   * letter too many, too few or wrong, or two in the wrong order. All count as one word.
+   * Texts with a word that is one of some, or differs from one by this many typing errors at most:
+   * a letter too many, too few or wrong, or two in the wrong order. All count as one word.
    *
    * @param edits 0 to 2
    */

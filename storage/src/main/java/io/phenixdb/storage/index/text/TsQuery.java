@@ -41,7 +41,7 @@ public sealed interface TsQuery {
   record Or(TsQuery left, TsQuery right) implements Binary {}
 
   /**
-   * {@code left <distance> right}: the right match starts so many words after the left one ends.
+   * {@code left <distance> right}: the right match starts this many words after the left one ends.
    */
   record Follows(TsQuery left, TsQuery right, int distance) implements Binary {}
 

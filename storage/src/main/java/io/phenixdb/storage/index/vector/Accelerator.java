@@ -27,7 +27,7 @@ public interface Accelerator extends AutoCloseable {
     return null;
   }
 
-  /** Whether {@link #route} is worth asking about so many vectors. */
+  /** Whether {@link #route} is worth asking about this many vectors. */
   default boolean routes(int count) {
     return false;
   }
@@ -37,7 +37,7 @@ public interface Accelerator extends AutoCloseable {
     return null;
   }
 
-  /** What it does for this store, or why it does nothing, for people. */
+  /** What it does for this store, or why it does nothing, for display. */
   default String status() {
     return "off";
   }

@@ -11,7 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class ExactVectorIndex implements VectorIndex {
   /**
-   * From so many rows on, a file that lists them is worth saving: an opening then reads no vectors.
+   * From this many rows on, a file that lists them is worth saving: an opening then reads no
+   * vectors.
    */
   private static final int MIN_SAVED_ROWS = 1 << 16;
 

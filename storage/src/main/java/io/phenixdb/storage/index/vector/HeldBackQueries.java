@@ -158,7 +158,7 @@ public final class HeldBackQueries {
     }
   }
 
-  /** The last of so many points whose filter accepts a row. */
+  /** The last of this many points whose filter accepts a row. */
   private static int lastPoint(long rowId, int points) {
     long hash = (rowId * 0x9E3779B97F4A7C15L) >>> 24;
     int point = 0;

@@ -17,8 +17,8 @@ public final class IndexOptions {
    * The settings as written.
    *
    * @param index what has them, for messages: {@code an HNSW index}
-   * @param names of all that there are
-   * @throws DatabaseException 22023 for one that there is not
+   * @param names the valid options
+   * @throws DatabaseException 22023 for an unknown option
    */
   public static IndexOptions of(String index, Map<String, String> written, List<String> names) {
     for (String name : written.keySet()) {

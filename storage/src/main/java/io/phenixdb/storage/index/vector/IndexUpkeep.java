@@ -17,7 +17,7 @@ public final class IndexUpkeep {
   /** Changes since the last measurement, as a share of the rows, that make the next one due. */
   private static final double MEASURE_AFTER = 0.1;
 
-  /** Under continuous writes, measurements take about one part in so many of the time. */
+  /** Under continuous writes, measurements take about one part in this many of the time. */
   private static final int BACKOFF = 20;
 
   private final VectorStore store;
@@ -72,7 +72,7 @@ public final class IndexUpkeep {
 
   /**
    * Removes a row: at once, or, while another thread changes the structure, as soon as the lock is
-   * taken again. Rows that the store does not hold are passed over.
+   * taken again. Rows that the store does not hold are skipped.
    */
   public void remove(long rowId) {
     if (!tryLock()) {
@@ -109,7 +109,7 @@ public final class IndexUpkeep {
     allChanges.addAndGet(count);
   }
 
-  /** After the structure was made anew: a measurement is due. Under the lock. */
+  /** After the structure was recreated: a measurement is due. Under the lock. */
   public void rebuilt(long rows) {
     measurementDue = true;
     allChanges.addAndGet(rows);

@@ -153,7 +153,7 @@ public final class Page {
     return stored;
   }
 
-  /** Gives up its memory or its previous file for a file that was just written. */
+  /** Replaces its memory or its previous file with a newly written file. */
   synchronized void moveTo(MappedFile saved, long savedOffsetBytes) {
     file = saved;
     offsetBytes = savedOffsetBytes;

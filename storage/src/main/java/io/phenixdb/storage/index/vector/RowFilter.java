@@ -13,7 +13,7 @@ public interface RowFilter {
 
   boolean accepts(long rowId);
 
-  /** About the share of all rows that is accepted, above 0; 1 where nobody knows. */
+  /** The estimated selectivity, above 0; 1 if unknown. */
   default double share() {
     return 1;
   }

@@ -28,8 +28,8 @@ public final class RowRanker {
   }
 
   /**
-   * How many candidates a search should collect before it ranks them. More would be ranked in vain,
-   * because the first ones tighten the bound.
+   * How many candidates a search should collect before it ranks them. More would be ranked
+   * needlessly, because the first ones tighten the bound.
    */
   public int batchSize() {
     return switch (store.vectors().access()) {

@@ -2,7 +2,7 @@ package io.phenixdb.storage.index.vector;
 
 /** A filter that can list its rows. */
 public interface RowSubset extends RowFilter {
-  /** Up to so many rows are never searched for in a tree, because looking at each costs less. */
+  /** Up to this many rows are never searched for in a tree, because looking at each costs less. */
   int FEW = 2500;
 
   /** An upper bound of the number of accepted rows. */

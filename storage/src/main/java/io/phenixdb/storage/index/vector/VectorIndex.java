@@ -74,7 +74,7 @@ public interface VectorIndex extends AutoCloseable {
     return 0;
   }
 
-  /** Makes {@link #maintain} train and calibrate it again, while searches go on. */
+  /** Makes {@link #maintain} train and calibrate it again, while searches continue. */
   default void retrain() {}
 
   /**
@@ -112,7 +112,7 @@ public interface VectorIndex extends AutoCloseable {
    * candidates in between.
    *
    * @param filter asked first
-   * @return null when {@code asked} had better be put to all rows before: it passes few near the
+   * @return null when {@code asked} should be evaluated on all rows first: it passes few near the
    *     query, or this search would look at every row
    */
   default @Nullable VectorMatches nearestAsking(
@@ -129,20 +129,20 @@ public interface VectorIndex extends AutoCloseable {
 
   /**
    * How much its structure has changed since it was made or restored, in rows; a measurement counts
-   * as a change of all. It grows with what {@link #save} would write anew, and is 0 while there is
-   * nothing that is worth it.
+   * as a change of all. Grows with the changes that {@link #save} would write; 0 while saving is
+   * not worthwhile.
    */
   long structureChanges();
 
   /**
    * Writes the structure, without the vectors, so that {@link #restore} need not build it. Searches
-   * and additions go on meanwhile.
+   * and additions continue meanwhile.
    */
   void save(StructureWriter out) throws IOException;
 
   /**
-   * Fills this index, which is empty, with rows that lie as they were saved. Saved rows that do not
-   * come are left out, others are added to the structure.
+   * Fills this empty index with rows in their saved positions. Saved rows that are missing are left
+   * out, and new ones are added to the structure.
    *
    * @param in what an index of the same dimension, distance and options has saved
    * @param rows adds all rows by {@link #add} or {@link VectorStore#addStored} when it is called

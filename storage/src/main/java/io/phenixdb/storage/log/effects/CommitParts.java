@@ -57,7 +57,7 @@ public final class CommitParts {
   }
 
   /**
-   * Whether a record continues the commit that has begun here. Ids of transactions start anew with
+   * Whether a record continues the commit that has begun here. Ids of transactions restart with
    * each opening, and what a crash has cut off is still in the log.
    */
   public boolean belongs(LogPosition position, LogRecord next) {

@@ -21,7 +21,7 @@ public final class InsertedRows {
   private final long firstRowId;
   private final int count;
 
-  /** Null when the ids are consecutive and can be made anew. */
+  /** Null when the ids are consecutive and can be recreated. */
   private final long @Nullable [] rowIds;
 
   private final int[] columnIds;
@@ -40,8 +40,8 @@ public final class InsertedRows {
    *
    * @param rowIds their ids, ascending; not to be changed
    * @param columnIds ids of the columns of {@code rows}; not to be changed
-   * @param lasting whether the columns' arrays stay as they are for ever, so that whoever keeps the
-   *     rows need not copy them
+   * @param lasting whether the columns' arrays are immutable, so that the rows can be kept without
+   *     a copy
    */
   public InsertedRows(long[] rowIds, int[] columnIds, Batch rows, boolean lasting) {
     if (rowIds.length != rows.size() || columnIds.length != rows.width()) {
@@ -78,7 +78,7 @@ public final class InsertedRows {
   /**
    * Some rows of a file, with consecutive ids.
    *
-   * @param positions makes their places in the file anew each time
+   * @param positions recomputes their positions in the file at each call
    */
   public InsertedRows(long firstRowId, int count, StoredColumns file, Supplier<int[]> positions) {
     this.count = count;

@@ -26,7 +26,7 @@ public record RowBoundaries(Map<Long, Long> nextRowIds, @Nullable RowMove move) 
     return nextRowIds.getOrDefault(tableId, 0L);
   }
 
-  /** The record that says so. */
+  /** Its log record. */
   public LogRecord toRecord() {
     ByteWriter out = new ByteWriter(16 * nextRowIds.size() + 8);
     out.putVarLong(nextRowIds.size());

@@ -25,7 +25,7 @@ public record SharedPlace(long logId, long index, int ordinal) {
   }
 
   /**
-   * The record that says so.
+   * Its log record.
    *
    * @param previous the place of the group before it, by which a restore joins the logs of several
    *     replicas; null in a database without shards

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ended the versions that it deletes or replaces
  * @param inserted the new versions, ascending by row id
- * @param schema of the table; empty where nobody needs to know
+ * @param schema of the table; empty if irrelevant
  * @param early where the log has the new versions already, or null
  */
 public record TableEffects(
@@ -18,7 +18,7 @@ public record TableEffects(
     String schema,
     EarlyRows.@Nullable Reference early) {
 
-  /** Effects that nobody is going to write to a log. */
+  /** Effects that will not be logged. */
   public TableEffects(long tableId, EndedRows ended, List<InsertedRows> inserted) {
     this(tableId, ended, inserted, "", null);
   }

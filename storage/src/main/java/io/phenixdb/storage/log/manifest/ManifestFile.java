@@ -41,7 +41,7 @@ public final class ManifestFile {
   /** Its name in the database directory. */
   public static final String NAME = "MANIFEST.json";
 
-  /** The format version of one that is encrypted; whoever has the keys reads another one in it. */
+  /** The format version of an encrypted manifest, whose plaintext has a version of its own. */
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";

@@ -43,10 +43,10 @@ public interface Disk {
   /** The size of a file in bytes. */
   long sizeBytes(Path file) throws IOException;
 
-  /** The content of a file, read only, alive as long as anybody holds it. */
+  /** The content of a file, read only, alive as long as it is referenced. */
   MemorySegment map(Path file) throws IOException;
 
-  /** The content of a file by ranges, alive as long as anybody holds it. */
+  /** The content of a file by ranges, alive as long as it is referenced. */
   default FileContent ranges(Path file) throws IOException {
     return new MappedContent(map(file));
   }

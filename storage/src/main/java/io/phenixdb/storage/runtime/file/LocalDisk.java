@@ -89,9 +89,9 @@ public final class LocalDisk implements Disk {
   }
 
   /**
-   * A second handle that only syncs, which makes the file's content durable whoever wrote it. Of
-   * all channels of the JDK only this kind is not closed when the calling thread is interrupted,
-   * and committers sync on their own threads.
+   * A second handle that only syncs, which makes the file's content durable whichever handle wrote
+   * it. Of all channels of the JDK only this kind is not closed when the calling thread is
+   * interrupted, and committers sync on their own threads.
    */
   private static AsynchronousFileChannel syncs(Path file) throws IOException {
     return AsynchronousFileChannel.open(file, StandardOpenOption.WRITE);
@@ -192,7 +192,9 @@ public final class LocalDisk implements Disk {
   }
 
   private static final class LocalFile implements DiskFile {
-    /** A commit's sync queues behind that of another file, so bulk work syncs so much at a time. */
+    /**
+     * A commit's sync queues behind that of another file, so bulk work syncs this much at a time.
+     */
     private static final int SYNC_BYTES = 1 << 20;
 
     private final RandomAccessFile file;

@@ -41,7 +41,7 @@ final class LocalLock implements DiskLock {
     this.channel = channel;
   }
 
-  /** Creates the file if it is missing and locks it; null when somebody has the lock. */
+  /** Creates the file if it is missing and locks it; null when it is already locked. */
   static @Nullable LocalLock take(Path file) throws IOException {
     return take(file, false, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }

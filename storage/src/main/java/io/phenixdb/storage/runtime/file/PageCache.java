@@ -43,8 +43,8 @@ public final class PageCache {
   }
 
   /**
-   * Whether so many bytes fit in the memory that the machine or container has beside the heap. That
-   * is taken to be at least half as large as the heap.
+   * Whether this many bytes fit in the memory that the machine or container has beside the heap.
+   * That is taken to be at least half as large as the heap.
    */
   public static boolean holds(long bytes) {
     long heapBytes = Runtime.getRuntime().maxMemory();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ScratchFiles {
-  /** A large file is synced after each so many bytes. */
+  /** A large file is synced after each this many bytes. */
   public static final int SYNC_BYTES = 4 << 20;
 
   private static final int LARGE_BYTES = 64 << 20;
@@ -38,8 +38,8 @@ public final class ScratchFiles {
   }
 
   /**
-   * Memory outside of the heap instead of files, for what must not stand on a disk in the open. It
-   * is free again when nobody holds it.
+   * Off-heap memory instead of files, for data that must not reach a disk as plaintext. It is freed
+   * when it is no longer referenced.
    */
   public static ScratchFiles inMemory() {
     return new ScratchFiles();
@@ -142,7 +142,7 @@ public final class ScratchFiles {
   }
 
   /**
-   * Memory outside of the heap that lives as long as anybody holds it, aligned as mapped files are:
+   * Memory outside of the heap that lives as long as it is referenced, aligned as mapped files are:
    * a vector register is read twice as slowly across the border of a cache line.
    *
    * @throws IOException when there is none left

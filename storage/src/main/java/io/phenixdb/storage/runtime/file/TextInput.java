@@ -94,7 +94,7 @@ public final class TextInput extends Reader {
             : StandardCharsets.UTF_8;
   }
 
-  /** The encoding that a byte-order mark names, which is passed over; null without one. */
+  /** The encoding that a byte-order mark names, which is skipped; null without one. */
   private @Nullable Charset marked() {
     int first = bytes.remaining() > 1 ? bytes.getChar(0) : 0;
     if (first == 0xFEFF || first == 0xFFFE) {

@@ -126,12 +126,14 @@ public final class MemoryPool {
     return bytes;
   }
 
-  /** Whether so many more bytes fit once the caches have shrunk. */
+  /** Whether this many more bytes fit once the caches have shrunk. */
   public boolean hasRoom(long bytes) {
     return unevictableBytes() + bytes <= limitBytes();
   }
 
-  /** Whether so many more bytes would leave too little of the heap for the process to go on. */
+  /**
+   * Whether this many more bytes would leave too little of the heap for the process to continue.
+   */
   public boolean isExhausted(long bytes) {
     return unevictableBytes() + bytes > heapBytes / 8 * 7;
   }

@@ -86,7 +86,7 @@ final class BackgroundThreads {
     }
   }
 
-  /** Returns whether the calling worker goes on waiting. */
+  /** Returns whether the calling worker continues waiting. */
   private boolean runNext() {
     Timer timer;
     try {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node's copy of the catalog lags behind. Shard 0's leader therefore leases the current
  * version for a short time, and changes the catalog only after all leases have expired. Leases only
- * avoid retries: every branch compares the version with its own, so work goes on while shard 0 has
- * no leader.
+ * avoid retries: every branch compares the version with its own, so work continues while shard 0
+ * has no leader.
  */
 final class ClusterSnapshots {
   private static final long LEASE_MILLIS = 100;

@@ -249,7 +249,7 @@ final class HostedCommit {
     return appended.state() == CompletableFuture.State.SUCCESS ? appended.resultNow() : null;
   }
 
-  /** Lets the next commit go on. */
+  /** Lets the next commit continue. */
   private void unlock() {
     steps.unlock();
     if (pending != null && pending.ticket() instanceof CommitQueue.Ticket ticket) {
@@ -266,7 +266,7 @@ final class HostedCommit {
     }
   }
 
-  /** Gives up all that it holds, unless the queue has begun its turn; returns whether it has. */
+  /** Releases all that it holds, unless the queue has begun its turn; returns whether it has. */
   private boolean tryWithdraw() {
     boolean isQueued = pending != null && pending.ticket() != null && heldTurn == null;
     if (isQueued && !queue.tryWithdraw(ticket())) {
@@ -283,7 +283,7 @@ final class HostedCommit {
     return pending == null ? DONE : pending.settled();
   }
 
-  /** Gives up unless it is appended. The result completes when the branch may release its locks. */
+  /** Aborts unless it is appended. The result completes when the branch may release its locks. */
   CompletableFuture<Void> end() {
     if (tryWithdraw()) {
       appended.completeExceptionally(DistributedCommits.aborted());

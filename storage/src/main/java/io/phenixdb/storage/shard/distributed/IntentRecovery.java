@@ -110,9 +110,7 @@ final class IntentRecovery {
     }
   }
 
-  /**
-   * Nobody forgets a commit before this shard has logged its decision, so FORGOTTEN means aborted.
-   */
+  /** A commit is retained until this shard has logged its decision, so FORGOTTEN means aborted. */
   private Finding decide(ShardParticipant participant, Intent intent) {
     Finding finding = inquire(intent);
     if (!finding.isOpen()) {

@@ -119,7 +119,7 @@ final class ShardParticipant {
     stalled = value;
   }
 
-  /** Raises an error if waiting for this shard's commits is in vain. */
+  /** Raises an error if waiting for this shard's commits cannot succeed. */
   void requireProgress(long term) {
     requireTerm(term);
     if (stalled) {

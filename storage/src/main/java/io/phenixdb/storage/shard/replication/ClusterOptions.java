@@ -40,7 +40,7 @@ public record ClusterOptions(
   /** What suits machines that are busy at times. */
   public static final int DEFAULT_ELECTION_MILLIS = 1_000;
 
-  /** What a node misses that is away for some seconds of steady writing. */
+  /** What a node misses that is unavailable for some seconds of steady writing. */
   public static final int DEFAULT_KEPT_ENTRIES = 4_096;
 
   /** Without a zone. */

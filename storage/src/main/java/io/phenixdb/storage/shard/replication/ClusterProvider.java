@@ -23,7 +23,7 @@ public interface ClusterProvider {
   default void warmUp() throws IOException {}
 
   /**
-   * Takes part by the provider that is at hand.
+   * Joins the cluster through the available provider.
    *
    * @throws DatabaseException 0A000 without one
    */

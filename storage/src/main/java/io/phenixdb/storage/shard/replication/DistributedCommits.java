@@ -111,7 +111,7 @@ public final class DistributedCommits {
     queue.close();
   }
 
-  /** An intent and its part have come from the log. */
+  /** An intent and its part were read from the log. */
   void logged(Intent intent) {
     ledger.add(intent);
     if (awaited.get(intent.id()) instanceof CompletableFuture<Void> logged) {

@@ -45,7 +45,7 @@ final class EntryReader {
     return entry.getLong();
   }
 
-  /** Forgets a record of which only a part has come. */
+  /** Discards an incomplete record. */
   void clear() {
     header.clear();
     payload = null;

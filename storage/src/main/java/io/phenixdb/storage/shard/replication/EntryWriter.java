@@ -39,7 +39,7 @@ final class EntryWriter {
     this.sink = sink;
   }
 
-  /** Begins anew in a term; what was not flushed is lost. */
+  /** Begins again in a term; what was not flushed is lost. */
   void begin(long term) {
     entry.clear().put(FORMAT_VERSION).putLong(term);
   }

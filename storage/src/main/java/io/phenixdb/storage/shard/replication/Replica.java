@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Replica implements SharedLog.Reader {
-  /** How long committers wait for a leader before they are told that nobody knows. */
+  /** How long committers wait for a leader before their outcome is reported as unknown. */
   private static final long PATIENCE_SECONDS = 10;
 
   /** The index of an entry is its place; only the order within a commit matters here. */
@@ -92,8 +92,8 @@ public final class Replica implements SharedLog.Reader {
    * The reader of a database.
    *
    * @param applied what its own log has of the shared one
-   * @param continueAfterOthers raises what commits are given, numbers of objects and timestamps,
-   *     above those that other machines have given; called while nobody commits
+   * @param continueAfterOthers raises object ids and commit timestamps above those that other nodes
+   *     have assigned; called while no commit runs
    */
   public Replica(
       ReplicatedLog log,

@@ -528,7 +528,7 @@ public final class ReplicatedLog implements CommitLog {
     }
   }
 
-  /** What a committer is told who cannot be told more. */
+  /** The error for a commit whose outcome is unknown. */
   public static DatabaseException unknown() {
     return new DatabaseException(
         SqlState.TRANSACTION_RESOLUTION_UNKNOWN,

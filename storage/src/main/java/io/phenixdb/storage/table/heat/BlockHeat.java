@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The read statistics of a block.
  *
  * @param counts how often each row was looked up, as {@link ReadCount} writes it; null when none
- *     was, or nobody has counted
+ *     was, or reads are not counted
  * @param lastLookupMillis when a row was looked up last; since when none has been, where that is
  *     all that is known
  * @param lastScanMillis when its segment was scanned last, in the same way

@@ -18,7 +18,7 @@ final class BlockReads {
 
   private long lastMillis;
 
-  /** Reads of all rows; below 0 when they have to be counted anew. */
+  /** Reads of all rows; below 0 when they have to be counted again. */
   private long sum;
 
   /** A block of which no row was looked up since a time. */
@@ -90,7 +90,7 @@ final class BlockReads {
     }
   }
 
-  /** Gives up the counts. */
+  /** Releases the counts. */
   void forget() {
     memory.give(counts);
     counts = null;

@@ -8,12 +8,12 @@ public final class CountMemory {
   private final long limitBytes;
   private final AtomicLong used = new AtomicLong();
 
-  /** Room for so many bytes, which is as many rows. */
+  /** Room for this many bytes, which is as many rows. */
   public CountMemory(long limitBytes) {
     this.limitBytes = limitBytes;
   }
 
-  /** Counts of so many rows that were never read, or null when there is no room. */
+  /** Zeroed counters for this many rows, or null if the memory is exhausted. */
   byte @Nullable [] take(int rows) {
     if (used.get() + rows > limitBytes) {
       return null;

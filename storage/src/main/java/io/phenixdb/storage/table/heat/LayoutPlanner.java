@@ -25,7 +25,7 @@ public final class LayoutPlanner {
   /** What writing a column of a block costs, in lookups that read one row of it from its file. */
   private static final double COLUMN_COST = 64;
 
-  /** What a replacement costs besides, as so many blocks: new files, a manifest. */
+  /** What a replacement costs besides, as this many blocks: new files, a manifest. */
   private static final double FIXED_BLOCKS = 2;
 
   /** Savings below this share of the misses are taken for noise. */
@@ -45,7 +45,7 @@ public final class LayoutPlanner {
       long segmentId, int blocks, double misses, double[] reads, long[] rows) {}
 
   /**
-   * A segment to write anew.
+   * A segment to rewrite.
    *
    * @param savedMisses how many of its misses it would not have had
    */

@@ -41,7 +41,7 @@ public final class SegmentReads {
   private double misses;
 
   /**
-   * Reads of a segment that nobody has read yet.
+   * The statistics of a segment without reads.
    *
    * @param blockRows rows of each block
    */
@@ -64,9 +64,9 @@ public final class SegmentReads {
   /**
    * A row was read by its key or id.
    *
-   * @param times how many reads this one stands for, where not all are told
-   * @param random other bits each time: readers have some at hand, and asking for them would take
-   *     longer than counting
+   * @param times the weight of this read, when reads are sampled
+   * @param random fresh random bits from the reader, because generating them here would cost more
+   *     than counting
    */
   public void lookedUp(int block, int row, int times, int random) {
     BlockReads reads = blocks.get(block);
@@ -188,7 +188,7 @@ public final class SegmentReads {
     return lastScanMillis;
   }
 
-  /** The class of heat whose rows were put into the segment; IDLE where nobody has sorted them. */
+  /** The class of heat whose rows were put into the segment; IDLE if they were not classified. */
   public HeatClass placedAs() {
     return placedAs;
   }
@@ -214,7 +214,7 @@ public final class SegmentReads {
     void accept(int block, int bytes, long lookups);
   }
 
-  /** Gives up the counts of a block, but not when it was read. */
+  /** Releases the counts of a block, and keeps the time of its last read. */
   public synchronized void forget(int block) {
     BlockReads reads = blocks.get(block);
     if (reads != null) {
@@ -291,7 +291,7 @@ public final class SegmentReads {
     begin(block).restore(new BlockHeat(row < 0 ? null : counts, lastMillis, lastScanMillis));
   }
 
-  /** Gives up the memory of counts: nobody will read the segment again. */
+  /** Releases the counters of a segment that is no longer used. */
   public void release() {
     each((reads, block) -> reads.forget());
   }

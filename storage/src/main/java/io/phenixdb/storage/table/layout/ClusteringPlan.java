@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
  * @param rowsRead by the scans in all groups
  */
 public record ClusteringPlan(ColumnDefinition column, List<Gain> gains, long rowsRead) {
-  /** Rewriting a value takes about as long as scanning so many rows. */
+  /** Rewriting a value takes about as long as scanning this many rows. */
   private static final int REWRITE_COST = 40;
 
-  /** A lookup in a clustered group takes longer by about the time of scanning so many rows. */
+  /** A lookup in a clustered group takes longer by about the time of scanning this many rows. */
   private static final int LOOKUP_COST = 100;
 
   /** A group, and the rows that the scans would skip in it. */
@@ -56,7 +56,7 @@ public record ClusteringPlan(ColumnDefinition column, List<Gain> gains, long row
   }
 
   /**
-   * Whether the rows that were read in vain have already cost more than the rewrite would.
+   * Whether the rows that were read needlessly have already cost more than the rewrite would.
    *
    * @param weight how many scans each of the filters stands for
    * @param columns of the table

@@ -73,7 +73,7 @@ public final class KeySample {
   }
 
   /**
-   * The zone maps that so many ranges of equal size would have. Those of only NULL are left out.
+   * The zone maps that this many ranges of equal size would have. Those of only NULL are left out.
    */
   List<ZoneMap> zones(int ranges) {
     int nulls = (int) Arrays.stream(keys).filter(Objects::isNull).count();

@@ -65,7 +65,7 @@ public record SegmentGroup(List<Segment> segments, int segmentRows) {
     return segments.stream().mapToLong(Segment::sizeBytes).sum();
   }
 
-  /** Into how many ranges so many rows are divided. */
+  /** Into how many ranges this many rows are divided. */
   public int ranges(long rows) {
     return Math.clamp(rows / (segmentRows / 2 + 1), 1, MAX_RANGES);
   }

@@ -46,7 +46,7 @@ final class DenseGraphs {
    *
    * @param filter without conditions on rows
    * @param versions of the graph's tables as the reader sees them
-   * @param build makes it when there is none of these versions
+   * @param build builds it if none is cached for these versions
    */
   DenseGraph get(
       EdgeFilter filter,

@@ -29,8 +29,8 @@ import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorIndex;
 
 /**
- * The derived indexes that there are: RPI, HNSW and IVF_PQ for vectors, posting lists for texts,
- * the PGM for graphs.
+ * The kinds of derived index: RPI, HNSW and IVF_PQ for vectors, posting lists for texts, the PGM
+ * for graphs.
  */
 public final class DerivedIndexes implements DerivedIndexFactory {
   private final Accelerators accelerators;

@@ -352,7 +352,7 @@ final class GraphView implements GraphReader, GraphTopology {
     return DenseGraph.of(this, filter, vertices, withRows, guard);
   }
 
-  /** Versions of all tables, or null when the transaction sees what nobody else does. */
+  /** Versions of all tables, or null when the transaction sees its own uncommitted changes. */
   private long @Nullable [] versions() {
     return versions(
         Stream.of(vertexReaders, edgeReaders).flatMap(Arrays::stream).toArray(TableReader[]::new));

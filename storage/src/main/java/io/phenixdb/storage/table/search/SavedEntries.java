@@ -13,7 +13,7 @@ import java.io.IOException;
 final class SavedEntries {
   private SavedEntries() {}
 
-  /** Writes each entry with its latest version below a limit. Commits go on meanwhile. */
+  /** Writes each entry with its latest version below a limit. Commits continue meanwhile. */
   static void write(StructureWriter out, VectorStore store, RowVersions versions, long limit)
       throws IOException {
     out.writeDouble(store.largestSquaredNorm());

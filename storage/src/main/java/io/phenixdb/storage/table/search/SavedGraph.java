@@ -22,7 +22,7 @@ import java.util.Objects;
  * table it holds the rows before some row id; as ids ascend in the order of commits, an opening
  * takes the later rows from the table and leaves out those that have ended.
  *
- * <p>Confined to one thread; commits go on while a graph is saved.
+ * <p>Confined to one thread; commits continue while a graph is saved.
  */
 final class SavedGraph {
   private static final int MAX_KIND_BYTES = 1 << 20;

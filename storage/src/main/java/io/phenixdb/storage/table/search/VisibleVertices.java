@@ -18,7 +18,8 @@ final class VisibleVertices {
   /**
    * Pages of a byte a vertex.
    *
-   * @param versions of the vertex tables as the reader sees them, or null when nobody else does
+   * @param versions of the vertex tables as the reader sees them, or null if that state is private
+   *     to it
    * @param count how many pages are needed
    */
   byte[] @Nullable [] pages(long @Nullable [] versions, int count) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read touches no lock and no hash table: a segment keeps its blocks in an array ({@link
  * Slots}), and counts their reads in another. A read does not touch the entries of the queues,
- * which lie all over the heap. Only a thread that has decoded a block takes the lock.
+ * which are scattered over the heap. Only a thread that has decoded a block takes the lock.
  */
 public final class BlockCache {
   /** After decoding this part of the limit it is asked for again: others may have taken memory. */
@@ -54,10 +54,12 @@ public final class BlockCache {
   /** The same while others would have to make room: more than most blocks see in an epoch. */
   private static final int SINGLE_ROWS_WHEN_FULL = 16;
 
-  /** An epoch is so many rows read one by one for each block there is; then counts begin anew. */
+  /** An epoch is this many rows read one by one for each block there is; then counts restart. */
   private static final int EPOCH_ROWS = 4;
 
-  /** It has so many more, so that each of a few blocks gets its share. */
+  /**
+   * The rows that are added to each epoch, so that a cache with few blocks has long enough epochs.
+   */
   private static final int MIN_EPOCH_ROWS = 4096;
 
   private final LongSupplier limitBytes;
@@ -80,7 +82,7 @@ public final class BlockCache {
   private long bytesUntilLimit;
   private volatile boolean full;
 
-  /** Rows read one by one in this epoch, and its number; racy, for losing some does no harm. */
+  /** The rows read singly in this epoch, and its number. Lost updates are harmless. */
   private long epochRows;
 
   private byte epoch;
@@ -102,7 +104,7 @@ public final class BlockCache {
 
     final int slot;
 
-    /** Zero once nobody will read the block again. */
+    /** Zero once the block's segment is released. */
     long bytes;
 
     boolean inMain;
@@ -158,7 +160,7 @@ public final class BlockCache {
     private final TableUse use;
     private final AtomicReferenceArray<@Nullable ColumnVector> columns;
 
-    /** See {@link Entry#reads}. Racy, for losing one does no harm. */
+    /** See {@link Entry#reads}. Lost updates are harmless. */
     private final byte[] reads;
 
     /** Guarded by the cache's lock. */
@@ -179,8 +181,8 @@ public final class BlockCache {
     }
 
     /**
-     * Whether some rows of a block that is not here had better be read without the others: decoding
-     * all of them pays once it is read more often than most. Counts the rows.
+     * Whether to read single rows of an uncached block. Decoding the whole block pays once it is
+     * read more often than most. Counts the rows.
      */
     boolean readsSingly(int slot, int rows) {
       byte now = epoch(rows);
@@ -281,7 +283,7 @@ public final class BlockCache {
       columns.set(entry.slot, column);
     }
 
-    /** Whether so many more bytes would evict nothing. */
+    /** Whether this many more bytes would evict nothing. */
     boolean hasRoom(long bytes) {
       return usedBytes() + bytes <= limitBytes.getAsLong();
     }
@@ -292,8 +294,8 @@ public final class BlockCache {
     }
 
     /**
-     * Decodes a block before anybody reads it. What was read once alone makes room for it; what is
-     * read again does not.
+     * Decodes a block ahead of its use. It may evict blocks in probation, but none from the main
+     * queue.
      *
      * @return whether there was room
      */
@@ -320,7 +322,7 @@ public final class BlockCache {
       }
     }
 
-    /** Forgets the blocks: nobody will read the segment again. */
+    /** Removes the blocks of a segment that is no longer used. */
     void release() {
       lock.lock();
       try {
@@ -468,7 +470,7 @@ public final class BlockCache {
     }
   }
 
-  /** Asks for the limit again and gives up what is over it; called when others need memory. */
+  /** Evicts down to the current limit; called when other consumers need memory. */
   public void shrink() {
     lock.lock();
     try {

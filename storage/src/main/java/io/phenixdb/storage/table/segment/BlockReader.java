@@ -39,7 +39,7 @@ final class BlockReader {
   /**
    * A reader.
    *
-   * @param repair is told of a failure; returns when it is worth reading again, else throws
+   * @param repair is notified of a failure; returns when it is worth reading again, else throws
    */
   BlockReader(
       ObjectStore store, String name, SegmentFooter footer, Consumer<DatabaseException> repair) {
@@ -49,7 +49,7 @@ final class BlockReader {
     this.footer = footer;
   }
 
-  /** Where a part is, for messages: a text only once somebody needs it. */
+  /** The location of a part for messages, formatted on demand. */
   private record Place(ObjectStore store, String name, long offsetBytes) {
     @Override
     public String toString() {

@@ -25,7 +25,7 @@ public final class CacheLookups {
 
   /**
    * As {@link Segment#residentColumn} for several columns of one block; a negative id or a column
-   * that the segment lacks is passed over. The hits are counted once at the end, because an atomic
+   * that the segment lacks is skipped. The hits are counted once at the end, because an atomic
    * counter would keep the cache misses from overlapping.
    */
   public static void readColumns(
@@ -63,7 +63,7 @@ public final class CacheLookups {
   /**
    * Stores the result of each lookup at its number, or null when the block is not in memory.
    *
-   * @param type the type that the column has by now
+   * @param type the column's current type
    */
   public void readInto(@Nullable ColumnVector[] columns, DataType type) {
     for (int i = 0; i < slots.length; i++) {

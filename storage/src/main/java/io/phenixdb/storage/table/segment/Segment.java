@@ -91,7 +91,7 @@ public final class Segment {
    * Opens a segment: reads and verifies its footer.
    *
    * @param counts what counting its reads may take
-   * @param repair is told of damage; returns when the object is whole again, else throws
+   * @param repair is notified of corruption; returns once the object is repaired, or throws
    * @throws DatabaseException XX001 when it is damaged, 0A000 when a newer release wrote it
    */
   public Segment(
@@ -153,7 +153,7 @@ public final class Segment {
     }
   }
 
-  /** Returns when a failure to read was damage, and is mended; else throws. */
+  /** Repairs the corruption that caused a read to fail, or throws. */
   public void repair(DatabaseException failure) {
     if (failure.state() != SqlState.DATA_CORRUPTED || released) {
       throw failure;
@@ -205,7 +205,7 @@ public final class Segment {
     return tier;
   }
 
-  /** Its tier, or the tier of one's own whose folder it is in. */
+  /** Its tier, or the user-defined tier whose folder it is in. */
   public TierPlace place() {
     return own.tier() == tier ? own : TierPlace.of(tier);
   }
@@ -221,7 +221,7 @@ public final class Segment {
     return name;
   }
 
-  /** Where it is, for people. */
+  /** Its location, for messages. */
   public String location() {
     return store.location(name);
   }
@@ -358,7 +358,7 @@ public final class Segment {
     return reader.codec(block, position(columnId));
   }
 
-  /** All rows of a column in a block, as the type that the column has by now. */
+  /** All rows of a column in a block, as the column's current type. */
   public ColumnVector column(int block, int columnId, DataType type) {
     int position = position(columnId);
     if (position < 0) {
@@ -369,8 +369,8 @@ public final class Segment {
   }
 
   /**
-   * Some rows of a column in a block, as the type that the column has by now. A few of them are
-   * read without decoding the others.
+   * Some rows of a column in a block, as the column's current type. A few of them are read without
+   * decoding the others.
    *
    * @param rows their positions in the block
    */
@@ -538,10 +538,9 @@ public final class Segment {
   }
 
   /**
-   * Reads a column of a block before anybody asks for it, unless something that is in use would
-   * have to leave the memory.
+   * Loads a column of a block into the cache, unless that would evict blocks that are in use.
    *
-   * @param number as in {@link #residentColumns}; one that there is not is passed over
+   * @param number as in {@link #residentColumns}; an invalid one is ignored
    * @return whether there was room
    */
   public boolean prefetch(int number) {
@@ -559,7 +558,7 @@ public final class Segment {
         && stored.isInPlace();
   }
 
-  /** Gives up the memory of decoded blocks: nobody will read the segment again. */
+  /** Releases the cached blocks when the segment is no longer used. */
   public void release() {
     released = true;
     cached.release();
@@ -613,10 +612,7 @@ public final class Segment {
     }
   }
 
-  /**
-   * What of the object tells which rows it has, what their values in some columns are, and where
-   * everything else lies; ascending.
-   */
+  /** The ascending byte ranges with the row ids, the values of some columns and the metadata. */
   public List<Span> index(Set<Integer> columnIds) {
     return SegmentIndex.spans(footer, sizeBytes, columnIds);
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * writer, readers without locks, as {@link BlockTombstones} says.
  */
 public final class SegmentTombstones {
-  /** The end of a row that nobody has ended. */
+  /** The end timestamp of a live row. */
   public static final long NO_END = BlockTombstones.NO_END;
 
   private static final int MAGIC = 0x4E455850;
@@ -90,7 +90,7 @@ public final class SegmentTombstones {
   }
 
   /**
-   * Takes over the marks of a file, before anybody has a snapshot.
+   * Loads the tombstones from a file, before the first snapshot.
    *
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when it is damaged or belongs to
    *     another segment

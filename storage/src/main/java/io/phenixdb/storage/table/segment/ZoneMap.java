@@ -121,7 +121,7 @@ public record ZoneMap(BoundOrder order, int nullCount, @Nullable Object min, @Nu
         column.keyEnd(right));
   }
 
-  /** Whether a row of the block may lie in a range; false is a promise. */
+  /** Whether a row of the block may lie in a range; there are no false negatives. */
   public boolean mayMatch(ColumnRange range, int rows) {
     TimeSpans spans = range.spans();
     if (spans != null && nullCount > 0 && spans.overlaps(TimeSpans.NULL, TimeSpans.NULL)) {

@@ -129,7 +129,7 @@ public final class DatabaseState {
     return spill.files();
   }
 
-  /** The last commits that somebody may ask for. */
+  /** The recent commits whose outcome can be queried. */
   public NamedCommits namedCommits() {
     return namedCommits;
   }
@@ -173,7 +173,7 @@ public final class DatabaseState {
     return sequences.get(id);
   }
 
-  /** Where all sequences go on after a crash, by ascending id. */
+  /** The values at which all sequences resume after a crash, by ascending id. */
   public List<SequenceAdvance> sequenceCeilings() {
     return sequences.values().stream()
         .map(SequenceState::ceiling)
@@ -235,7 +235,8 @@ public final class DatabaseState {
 
   /**
    * Completes the indexes that a commit's definitions need, before it is logged: what finds no
-   * memory then fails that commit alone. Called by whoever may apply, while no commit is in flight.
+   * memory then fails that commit alone. Called by the thread that applies commits, while no commit
+   * is in flight.
    *
    * @throws DatabaseException 53200 when there is no memory for them; nothing has changed
    */
@@ -244,7 +245,7 @@ public final class DatabaseState {
     prepared = builds.finish(after(effects), effects.commitTimestamp());
   }
 
-  /** How far some tables have come. Only between two applies. */
+  /** The watermark of some tables. Called only between applying two commits. */
   public Watermark watermark(Set<Long> tableIds) {
     Map<Long, Long> below = new HashMap<>();
     for (long id : tableIds) {
@@ -425,8 +426,8 @@ public final class DatabaseState {
   }
 
   /**
-   * Collects row versions that no snapshot from {@code oldest} on can see; called by whoever may
-   * apply.
+   * Collects row versions that no snapshot from {@code oldest} on can see; called by the thread
+   * that applies commits.
    *
    * @return how many there were
    */

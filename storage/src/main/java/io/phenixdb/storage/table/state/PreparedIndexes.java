@@ -16,7 +16,7 @@ record PreparedIndexes(
     long timestamp, Map<Long, List<StoredIndex>> ofTables, Map<Long, DerivedIndex> derived) {
   static final PreparedIndexes NONE = new PreparedIndexes(-1, Map.of(), Map.of());
 
-  /** Gives up what was built for a commit that the log has refused. */
+  /** Discards what was built for a commit that the log has refused. */
   void discard() {
     derived.values().forEach(DerivedIndex::close);
   }

@@ -22,7 +22,7 @@ public final class SequenceState {
   private Place next;
   private Place ceiling;
 
-  /** Writes where a sequence goes on after a crash. */
+  /** Logs the value at which a sequence resumes after a crash. */
   @FunctionalInterface
   public interface Log {
     /** Completes once that is as durable as a commit. */
@@ -67,14 +67,14 @@ public final class SequenceState {
     return new SequencePlace(given ? before : next.value(), given);
   }
 
-  /** Where it goes on after a crash. */
+  /** The value at which it resumes after a crash. */
   public synchronized SequenceAdvance ceiling() {
     return new SequenceAdvance(definition.id(), ceiling.value(), ceiling.exhausted());
   }
 
   /**
-   * Lets a changed sequence go on where this one is. With another increment it skips the reserved
-   * values, as it does when the log is replayed.
+   * Lets a changed sequence continue where this one is. With another increment it skips the
+   * reserved values, as it does when the log is replayed.
    */
   synchronized void handOver(SequenceState changed) {
     changed.restore(ceiling());
@@ -88,15 +88,15 @@ public final class SequenceState {
     next = place;
   }
 
-  /** Goes on at a place that comes from the log or from the manifest. */
+  /** Resumes at a position from the log or the manifest. */
   public synchronized void restore(SequenceAdvance advance) {
     next = new Place(advance.next(), advance.exhausted());
     ceiling = next;
   }
 
   /**
-   * Goes on behind all values that may have been handed out, whether the log knows of their ceiling
-   * or not: the next one writes a new ceiling.
+   * Continues after all values that may have been handed out, whether the log knows of their
+   * ceiling or not: the next one writes a new ceiling.
    */
   synchronized void renew() {
     next = ceiling;
@@ -106,7 +106,7 @@ public final class SequenceState {
    * Takes consecutive values.
    *
    * @return the first of them
-   * @throws DatabaseException 2200H when there are not so many left
+   * @throws DatabaseException 2200H when there are not this many left
    */
   public synchronized long take(int count) {
     if (count < 1) {
@@ -132,7 +132,7 @@ public final class SequenceState {
     return first;
   }
 
-  /** Goes on behind a value unless it is there already. */
+  /** Advances past a value, unless it is already past it. */
   public synchronized void advanceBeyond(long value) {
     boolean up = definition.increment() > 0;
     boolean beyond = up ? value >= next.value() : value <= next.value();
@@ -143,7 +143,7 @@ public final class SequenceState {
   }
 
   /**
-   * Goes on at a value, or behind it; returns when that is as durable as a commit.
+   * Continues at a value, or after it; returns when that is as durable as a commit.
    *
    * @throws DatabaseException 22003 outside of the bounds
    */

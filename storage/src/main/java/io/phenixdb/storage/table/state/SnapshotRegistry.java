@@ -274,7 +274,7 @@ public final class SnapshotRegistry {
     }
   }
 
-  /** Runs the deferred actions whose time has come. */
+  /** Runs the deferred actions that are due. */
   public void runDeferred() {
     List<Runnable> due = new ArrayList<>();
     synchronized (deferred) {

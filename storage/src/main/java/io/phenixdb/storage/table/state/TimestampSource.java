@@ -39,7 +39,7 @@ public final class TimestampSource {
     return last;
   }
 
-  /** Goes on above a timestamp. */
+  /** Continues above a timestamp. */
   public void startAbove(long timestamp) {
     last = Math.max(last, timestamp);
   }

@@ -38,7 +38,7 @@ final class ContentStream extends InputStream {
     return now;
   }
 
-  /** Makes sure that a byte is at hand; false at the end. */
+  /** Makes sure that a byte is buffered; false at the end. */
   private boolean advance() throws IOException {
     if (position == length && next < content.sizeBytes()) {
       length = (int) Math.min(piece.length, content.sizeBytes() - next);

@@ -40,7 +40,7 @@ public final class DataKey {
     return new DataKey(id, randomBytes(BYTES));
   }
 
-  /** Bytes that nobody can guess. */
+  /** Cryptographically random bytes. */
   static byte[] randomBytes(int count) {
     byte[] bytes = new byte[count];
     RANDOM.nextBytes(bytes);

@@ -65,12 +65,14 @@ final class DataKeys {
     ofSchemas.put(schema, key);
   }
 
-  /** Notes that nobody can read what a key has sealed. */
+  /** Records that a key was destroyed, so that its data is unreadable. */
   void addDestroyed(int id, String schema) {
     destroyed.put(id, schema);
   }
 
-  /** Has nothing new sealed with the key of a schema, unless that has another one by now. */
+  /**
+   * Stops encrypting new data with the key of a schema, unless the schema already has another key.
+   */
   void retire(String schema, int id) {
     ofSchemas.computeIfPresent(schema, (name, key) -> key.id() == id ? null : key);
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A chunk is its sealed content, a tag of 16 bytes, and a CRC32C of these, of the chunk's number
- * (u64) and of whether it is the last one (u8): whoever has no key can tell whether the file is
- * whole.
+ * (u64) and of whether it is the last one (u8): the file can be checked for corruption without the
+ * key.
  */
 final class EncryptedLayout {
   static final int MAGIC = 0x46535850;
@@ -89,7 +89,7 @@ final class EncryptedLayout {
     return fileBytes - HEADER_BYTES - chunks(fileBytes) * EXTRA_BYTES;
   }
 
-  /** The size of a file with so much content. */
+  /** The size of a file with this much content. */
   static long fileBytes(long contentBytes) {
     long chunks = Math.max(1, Math.ceilDiv(contentBytes, CONTENT_BYTES));
     return HEADER_BYTES + contentBytes + chunks * EXTRA_BYTES;

@@ -51,7 +51,7 @@ final class EncryptedStore implements RemoteStore {
   /**
    * An object.
    *
-   * @param isExpected whether nobody has seen yet that it has this name
+   * @param isExpected whether the name has not been confirmed yet
    */
   private record Known(FileContent content, boolean isExpected) {}
 

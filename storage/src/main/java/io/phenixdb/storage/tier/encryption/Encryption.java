@@ -58,9 +58,9 @@ public final class Encryption {
   }
 
   /**
-   * The encryption of a node's replicas from shard 1 on, which lie in a given folder. They write
-   * with the key of the database alone: each node has its own keys for schemas, and the log of
-   * shard 0 destroys them in no fixed order with the logs of other shards.
+   * The encryption of a node's replicas from shard 1 on, which are stored in a given folder. They
+   * write with the key of the database alone: each node has its own keys for schemas, and the log
+   * of shard 0 destroys them in no fixed order with the logs of other shards.
    */
   public Encryption forReplicas(Path folder) {
     return keys == null ? this : new Encryption(stored, keys, keys.data().sharedIn(folder));
@@ -97,8 +97,8 @@ public final class Encryption {
   }
 
   /**
-   * The same for who has not been told where the master keys are: they are where they were when
-   * they were last used, or else at another place.
+   * The same without a given location of the master keys. It tries their last location, and then a
+   * fallback.
    *
    * @param other may be empty
    * @throws DatabaseException as {@link #of}
@@ -159,8 +159,8 @@ public final class Encryption {
   }
 
   /**
-   * Refuses to go on when somebody has encrypted the database since this was made; called once
-   * nobody else can.
+   * Fails if the database was encrypted since this object was created. Called once access is
+   * exclusive.
    *
    * @throws DatabaseException 55006
    */
@@ -172,7 +172,7 @@ public final class Encryption {
     }
   }
 
-  /** Notes where the master keys are by now, for the next opening. */
+  /** Records the current location of the master keys, for the next opening. */
   public void remember() {
     if (keys != null && !keys.isNew() && !keys.file().masterKeys().equals(keys.location())) {
       keys.replace(was -> was.at(keys.location()));
@@ -310,9 +310,9 @@ public final class Encryption {
   }
 
   /**
-   * Brings keys and schemas together, once an opening knows which schemas there are for good. Those
-   * that get a key now have older files with another one, which are encrypted again. On a full
-   * disk, say, the next opening does that.
+   * Reconciles keys and schemas, once an opening knows the committed schemas. Those that get a key
+   * now have older files with another one, which are encrypted again. On a full disk, say, the next
+   * opening does that.
    */
   public void agree(Set<String> all) {
     try {
@@ -345,12 +345,12 @@ public final class Encryption {
     return keys == null ? disk : new EncryptedDisk(stored, data(keys), tableId);
   }
 
-  /** Whether keys of schemas were destroyed, so that something may be unreadable for good. */
+  /** Whether keys of schemas were destroyed, so that some data may be permanently unreadable. */
   public boolean hasLost() {
     return keys != null && keys.data().hasLost();
   }
 
-  /** The schema of a file that is unreadable for good, because that was dropped; else null. */
+  /** The dropped schema of a file that is permanently unreadable, or null. */
   public @Nullable String lostSchema(Path file) {
     try {
       return keys == null || !disk.exists(file)

@@ -63,7 +63,7 @@ public final class KeyHandover {
   }
 
   /**
-   * The encryption of a backup that has come.
+   * The encryption of a received backup.
    *
    * @param given what came with it; nothing with a plain one
    * @throws DatabaseException 55000 or 58P01 without the master key, XX001

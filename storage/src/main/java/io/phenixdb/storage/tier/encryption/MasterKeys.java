@@ -26,9 +26,9 @@ interface MasterKeys {
    */
   DataKey unwrap(WrappedKey key);
 
-  /** Where the parts of schemas' keys are, or will be; null where nobody has named a place. */
+  /** Where the parts of schemas' keys are, or will be; null if no location is configured. */
   @Nullable KeyParts parts();
 
-  /** How a newer master key is made, for people. */
+  /** Instructions for creating a newer master key. */
   String howToAdd();
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SchemaKey(String schema, @Nullable String part, WrappedKey key, boolean isDoomed) {
 
-  /** The key of a schema that nobody wants to drop. */
+  /** The key of a schema that is not being dropped. */
   SchemaKey(String schema, String part, WrappedKey key) {
     this(schema, part, key, false);
   }

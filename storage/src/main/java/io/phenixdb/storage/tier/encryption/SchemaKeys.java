@@ -188,8 +188,8 @@ public final class SchemaKeys {
   }
 
   /**
-   * Brings keys and schemas together, once an opening knows which schemas there are for good:
-   * destroys the keys of dropped ones, and makes those that are missing.
+   * Reconciles keys and schemas, once an opening knows the committed schemas: destroys the keys of
+   * dropped ones, and creates the missing ones.
    *
    * @return whether a schema has a key that it had not before, so that older files have another one
    */

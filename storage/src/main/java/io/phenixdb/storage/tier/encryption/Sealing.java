@@ -22,7 +22,7 @@ final class Sealing {
   /** Few calls with much would be interpreted for a long time, which costs ten times as much. */
   private static final int SLICE_BYTES = 1 << 16;
 
-  /** Looking for one takes as long as sealing 16 KiB. Each use begins anew. */
+  /** Looking one up takes as long as encrypting 16 KiB. Each use initializes it again. */
   private static final ThreadLocal<Cipher> CIPHERS = ThreadLocal.withInitial(Sealing::newCipher);
 
   private final SecretKey key;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * since each is a copy of another. Thread-safe.
  */
 public final class SharedLogCipher {
-  /** What is sealed has so much more than what is in it. */
+  /** What is sealed has this much more than what is in it. */
   public static final int EXTRA_BYTES = PieceCipher.EXTRA_BYTES;
 
   private final DataKeys keys;

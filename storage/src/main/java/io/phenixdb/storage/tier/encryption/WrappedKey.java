@@ -6,6 +6,6 @@ package io.phenixdb.storage.tier.encryption;
  *
  * @param id its number in the database
  * @param masterKey what the master key that has wrapped it is called
- * @param wrapped the data key, sealed by the master key, in the form of whoever keeps that
+ * @param wrapped the data key, sealed by the master key, in the format of its key provider
  */
 record WrappedKey(long id, String masterKey, String wrapped) {}

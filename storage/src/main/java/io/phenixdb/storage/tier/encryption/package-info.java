@@ -1,9 +1,9 @@
 /**
  * Encryption at rest: files, records of the log, objects and entries of the journal are sealed with
- * AES-256-GCM on their way out and opened on their way in. Data keys stand in the database
- * directory beside what they seal, wrapped by a master key that whoever opens the database brings
- * along: docs/formats/encryption.md. Uses {@code file}, {@code json}, {@code log}, {@code tier} and
- * {@code error}.
+ * AES-256-GCM on their way out and opened on their way in. Data keys are stored in the database
+ * directory beside their data, wrapped by a master key that is supplied at the opening:
+ * docs/formats/encryption.md. Uses {@code file}, {@code json}, {@code log}, {@code tier} and {@code
+ * error}.
  *
  * <p>Internal: not part of the public API.
  */

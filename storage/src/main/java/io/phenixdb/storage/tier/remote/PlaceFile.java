@@ -24,7 +24,7 @@ record PlaceFile(long formatVersion, String location, String root, long claim, S
   static final String NAME = "STORE.json";
   private static final long VERSION = 1;
 
-  /** A place that nobody has claimed. */
+  /** An unclaimed location. */
   static PlaceFile unclaimed(String location, String root) {
     return new PlaceFile(VERSION, location, root, 0, "");
   }

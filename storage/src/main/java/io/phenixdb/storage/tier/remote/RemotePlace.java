@@ -338,7 +338,7 @@ final class RemotePlace implements ObjectStore {
     return StoredChecksum.of(remote.get(), name, sizeBytes, VERIFY_BYTES);
   }
 
-  /** Deletes objects that nobody needs, unless another copy of this database may need them. */
+  /** Deletes obsolete objects, unless another copy of this database may need them. */
   void deleteGone() {
     left.forEach(this::remove);
     left.clear();

@@ -88,7 +88,7 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     return UUID.randomUUID().toString().replace("-", "");
   }
 
-  /** The store of a location, as the options say by now. */
+  /** The store of a location, with the current options. */
   private RemoteStore connect(String location) {
     RemoteOptions now = options.get();
     return connections
@@ -135,7 +135,7 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     return disk.exists(folder.resolve(tier.prefix()));
   }
 
-  /** Whether the rows of a tier lie in the network. */
+  /** Whether a tier is in a remote store. */
   public boolean isRemote(TierPlace tier) {
     return places.containsKey(tier.prefix());
   }
@@ -146,7 +146,7 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     return place == null ? tier.prefix() : tier.prefix() + place.root() + "/";
   }
 
-  /** Who keeps an object, and its name there. */
+  /** The store of an object, and its name there. */
   private record Target(ObjectStore store, String name, @Nullable RemotePlace place) {}
 
   private Target target(String name) {
@@ -217,12 +217,12 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     }
   }
 
-  /** Deletes what nobody needs any more. Not at the same time as others. */
+  /** Deletes obsolete objects. Calls must not overlap. */
   public void deleteGone() {
     places.values().forEach(RemotePlace::deleteGone);
   }
 
-  /** The folder of those objects that lie in files; for tiers of one's own on other disks. */
+  /** The folder of the objects that are local files; for user-defined tiers on other disks. */
   public void link(TierPlace tier, Path target) {
     files.place(tier.prefix(), target);
   }

@@ -34,13 +34,13 @@ final class RemoteReader implements AutoCloseable {
   /** Requests under way, of all readers of a database. */
   private static final int REQUESTS = 8;
 
-  /** What lies between two ranges and is read along sooner than asked around. */
+  /** Two ranges with at most this gap are read in one request. */
   private static final int GAP_BYTES = 256 << 10;
 
   /** What one request asks for at most, unless a single range is larger. */
   private static final int REQUEST_BYTES = 8 << 20;
 
-  /** What has come, or is to come, takes so much of the heap, and no more than a share of it. */
+  /** What has come, or is to come, takes this much of the heap, and no more than a share of it. */
   private static final long MAX_MEMORY_BYTES = 64L << 20;
 
   private static final int MEMORY_SHARE = 32;
@@ -153,7 +153,7 @@ final class RemoteReader implements AutoCloseable {
     return heldBytes == 0 || heldBytes + bytes <= memoryBytes;
   }
 
-  /** Forgets what came first, as far as it has come. */
+  /** Evicts the oldest ranges that have arrived. */
   private void makeRoom(long bytes) {
     while (heldBytes + bytes > memoryBytes
         && !order.isEmpty()

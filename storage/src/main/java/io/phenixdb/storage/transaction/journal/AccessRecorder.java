@@ -24,7 +24,7 @@ public final class AccessRecorder {
     this(clock, CAPACITY);
   }
 
-  /** Nothing recorded yet, with room for so many events. */
+  /** Nothing recorded yet, with room for this many events. */
   public AccessRecorder(Clock clock, int capacity) {
     this.clock = clock;
     this.events = new ArrayBlockingQueue<>(capacity);

@@ -29,7 +29,7 @@ import java.util.Map;
 public final class AuditTrail implements AutoCloseable {
   private static final int HASH_BYTES = 32;
 
-  /** Bytes of a detail; what is longer is cut and says so. */
+  /** The maximum bytes of a detail. A longer one is truncated and marked. */
   private static final int MAX_DETAIL_BYTES = 64 << 10;
 
   private final JournalQueue queue;

@@ -41,7 +41,7 @@ final class JournalQueue implements AutoCloseable {
   /** How long Chronicle waits for other processes, of which there are none. */
   private static final int TIMEOUT_MILLIS = 200;
 
-  /** Longest entry; longer content is cut by whoever writes it. */
+  /** The maximum size of an entry. The writer truncates longer content. */
   static final int MAX_ENTRY_BYTES = 1 << 20;
 
   private final Encryption encryption;
@@ -73,7 +73,7 @@ final class JournalQueue implements AutoCloseable {
 
   /**
    * Decides at opening whether what follows the entries read so far may be missing, because a crash
-   * has ended the day and whoever writes the queue can tell it again.
+   * has ended the day and the writer of the queue can replay it.
    */
   @FunctionalInterface
   interface TornEnd {
@@ -256,7 +256,7 @@ final class JournalQueue implements AutoCloseable {
     }
   }
 
-  /** Chronicle announces itself and how fast it was; that belongs into nobody's output. */
+  /** Suppresses Chronicle's banner and timing messages. */
   private static void quieten() {
     if (System.getProperty("chronicle.announcer.disable") == null) {
       System.setProperty("chronicle.announcer.disable", "true");

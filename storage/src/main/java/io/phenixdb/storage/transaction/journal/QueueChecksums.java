@@ -26,7 +26,7 @@ import java.util.zip.CRC32C;
  *       the metadata, before Chronicle sees them. The seals of earlier days stay.
  *   <li>A day that a crash has ended is sealed with the number of its entries that count. It is
  *       never written again.
- *   <li>A check of the database verifies the seals that there are.
+ *   <li>A check of the database verifies the existing seals.
  * </ol>
  */
 final class QueueChecksums {

@@ -36,7 +36,7 @@ final class QueueEntries {
     this.encryption = encryption;
   }
 
-  /** From now on only so many entries of a day count. */
+  /** From now on only this many entries of a day count. */
   void end(long day, long count) {
     ended.put(day, count);
   }
@@ -107,7 +107,7 @@ final class QueueEntries {
     return new ByteReader(entry, "entry " + number + " of the journal in " + folder);
   }
 
-  /** Whether the entry of a day that follows so many others is whole. */
+  /** Whether the entry of a day that follows this many others is whole. */
   boolean isWholeAt(long day, long entries) {
     try (ExcerptTailer tailer = queue.createTailer()) {
 

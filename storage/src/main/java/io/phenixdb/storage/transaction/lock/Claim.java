@@ -26,7 +26,7 @@ public record Claim(long tableId, long rowId) {
   private static final long KEY_RESERVATION = 1L << 61;
 
   /**
-   * A unique key, whoever has it or will have it.
+   * A unique key, whether or not a row has it.
    *
    * @param hash of the key's number and values; two keys with one hash only wait for each other
    */

@@ -69,7 +69,7 @@ final class LockEntries {
     return claim.isRow() && !many.isEmpty();
   }
 
-  /** Locks rows up to the first that somebody else has, and returns its position. */
+  /** Locks rows up to the first that another transaction holds, and returns its position. */
   int takeMany(long tableId, long[] rowIds, int from, int count, LockHolder holder) {
     mutex.lock();
     try {
@@ -234,7 +234,7 @@ final class LockEntries {
         : null;
   }
 
-  /** Reports the granted locks, but no row or key that nobody waits for. */
+  /** Reports the granted locks, but no row or key without waiters. */
   void list(Consumer<LockInfo> out) {
     intentions.forEach(entry ->
         out.accept(granted(Claim.ofTable(entry.tableId()), entry.holder(), entry.mode(), true)));

@@ -18,7 +18,7 @@ public final class LockHolder implements LockTable.Entry {
   private static final AtomicReferenceFieldUpdater<LockHolder, Object> CALLER =
       AtomicReferenceFieldUpdater.newUpdater(LockHolder.class, Object.class, "caller");
 
-  /** Locks that nobody else has asked for yet. Confined to the transaction's thread. */
+  /** Locks that no other transaction has requested yet. Confined to the transaction's thread. */
   final List<Claim> claims = new ArrayList<>(2);
 
   /** Where its intention locks are noted. Confined to the transaction's thread. */
@@ -65,7 +65,7 @@ public final class LockHolder implements LockTable.Entry {
     caller = driving;
   }
 
-  /** Notes a lock that would have been waited for in vain. */
+  /** Records a lock that was skipped because the wait could never end. */
   void goOnWithout(Claim claim) {
     if (untaken.isEmpty()) {
       untaken = new ArrayList<>();

@@ -43,7 +43,7 @@ final class LockQueue implements LockTable.Entry {
     claim = newer;
   }
 
-  /** The old version is of no interest to anybody any more; returns it, or null. */
+  /** Removes the old version, which is no longer needed; returns it, or null. */
   @Nullable Claim forgetReplaced() {
     Claim old = replaced;
     replaced = null;
@@ -58,7 +58,7 @@ final class LockQueue implements LockTable.Entry {
     return !waiting.isEmpty();
   }
 
-  /** Gives the lock at once if nobody is in the way or in line. */
+  /** Grants the lock at once if there is no conflicting holder or waiter. */
   boolean tryGrant(LockHolder holder, LockMode mode) {
     int wanted = 0;
     for (Waiter earlier : waiting) {
@@ -148,8 +148,8 @@ final class LockQueue implements LockTable.Entry {
   }
 
   /**
-   * Who must end before a waiter gets the lock; it may be about to join. A waiter that will step
-   * aside does not count.
+   * The transactions that must end before a waiter gets the lock; it may be about to join. A waiter
+   * that will step aside does not count.
    */
   List<LockHolder> before(Waiter waiter) {
     return before(waiter, earlier -> earlier.yielding == null);

@@ -34,7 +34,7 @@ public final class LockTable {
   private final WaitForGraph waits = new WaitForGraph();
   private final DeadlockLosses losses = new DeadlockLosses();
 
-  /** Who has a lock: its only holder, some who share it, or a queue. */
+  /** The state of a lock: one holder, several sharing holders, or a queue. */
   sealed interface Entry permits LockHolder, Sharers, LockQueue {}
 
   /** The ways to ask for a lock. */
@@ -80,7 +80,7 @@ public final class LockTable {
   }
 
   /**
-   * Takes a lock that the transaction must not go on without.
+   * Takes a lock that the transaction must not continue without.
    *
    * @throws DatabaseException 55P03 instead of an endless wait for a transaction of the same caller
    */
@@ -237,8 +237,8 @@ public final class LockTable {
   }
 
   /**
-   * Only the caller could end such a wait. It goes on without the lock, unless that is explicit and
-   * the wait has a timeout. The caller has the mutex.
+   * Only the caller could end such a wait. It continues without the lock, unless that is explicit
+   * and the wait has a timeout. The caller has the mutex.
    */
   private static boolean waitsForOwnCaller(
       Claim claim, Waiter waiter, LockWait wait, Request request) {
@@ -346,7 +346,7 @@ public final class LockTable {
     tell(next);
   }
 
-  /** Gives a lock to whoever is next, or forgets it. The caller has the mutex. */
+  /** Grants a lock to the next waiter, or removes it. The caller has the mutex. */
   private List<Waiter> proceed(LockQueue queue) {
     List<Waiter> next = queue.grantNext();
     forgetIfUnused(queue);
@@ -366,8 +366,8 @@ public final class LockTable {
   }
 
   /**
-   * Makes those who wait for a row wait for its new version too: said before anybody can see that
-   * one, so that who comes later stands behind them.
+   * Makes the waiters for a row wait for its new version too. Called before that is visible, so
+   * that later requests queue behind them.
    *
    * @param successors gives the row id of the new version that the transaction is about to commit,
    *     or 0

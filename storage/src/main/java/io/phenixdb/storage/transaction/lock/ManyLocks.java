@@ -12,7 +12,7 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * would take more memory than the rows. Guarded by the mutex of its {@link LockTable}.
  */
 final class ManyLocks {
-  /** From so many locks on a transaction keeps them here. */
+  /** From this many locks on a transaction keeps them here. */
   static final int FROM = 1_024;
 
   private final Map<Long, List<Rows>> tables = new HashMap<>();
@@ -30,7 +30,7 @@ final class ManyLocks {
     }
   }
 
-  /** Whether nobody has locks here; may be asked without the mutex. */
+  /** Whether it holds no locks. May be called without the mutex. */
   boolean isEmpty() {
     return size == 0;
   }
@@ -58,7 +58,7 @@ final class ManyLocks {
     return fresh;
   }
 
-  /** Who has locked a row here, or null. */
+  /** The holder of a row's lock, or null. */
   @Nullable LockHolder holder(long tableId, long rowId) {
     for (Rows rows : tables.getOrDefault(tableId, List.of())) {
       if (rowId <= rows.highest && rows.rowIds.contains(rowId)) {

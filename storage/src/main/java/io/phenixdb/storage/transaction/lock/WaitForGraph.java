@@ -47,7 +47,7 @@ final class WaitForGraph {
     return search(joining, Waiter::blockers);
   }
 
-  /** The same if nobody kept their place in a queue. */
+  /** The same, ignoring the order of the queues. */
   Obstacles holdersInTheWay(Waiter joining) {
     return search(joining, waiter -> waiter.queue.conflicting(waiter.holder, waiter.mode));
   }

@@ -34,7 +34,7 @@ final class Waiter {
     this.queue = queue;
   }
 
-  /** Who must end before it gets the lock. */
+  /** The transactions that must end before it gets the lock. */
   List<LockHolder> blockers() {
     return queue.before(this);
   }

@@ -64,7 +64,7 @@ public final class PostgresSource implements Source {
   private final ServerAddress address;
   private final Duration timeout;
 
-  /** A source that gives up when the server is silent for longer than the timeout. */
+  /** A source that fails when the server is silent for longer than the timeout. */
   public PostgresSource(ServerAddress address, Duration timeout) {
     this.address = address;
     this.timeout = timeout;

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A foreign table as one user reads it. It has the row type of a base table. The source is asked
- * only when a plan needs it, so that definitions work while it is away. Confined to one planning.
+ * only when a plan needs it, so that definitions work while it is unavailable. Confined to one
+ * planning.
  */
 public final class ForeignRelation extends RelOptAbstractTable {
   private final TableDefinition table;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * between them. Immutable.
  *
  * @param vertices at least two
- * @param edges connect all vertices; each lies between two different ones
+ * @param edges connect all vertices; each joins two different ones
  * @param vertexOfClass by class of equal columns the vertex whose key they are
  * @param vertexOfScan by joined table the vertex that it is a scan of; none for those of edges
  */

@@ -72,7 +72,7 @@ final class PatternMatchRule extends RelOptRule {
     }
   }
 
-  /** Puts one join tree together anew; used once. */
+  /** Rebuilds one join tree; used once. */
   private final class Rewriting {
     private final Join join;
     private final JoinTree joins;

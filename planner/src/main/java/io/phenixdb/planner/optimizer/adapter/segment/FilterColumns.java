@@ -15,7 +15,7 @@ public final class FilterColumns {
   private final int inputWidth;
   private final List<Integer> columns = new ArrayList<>();
 
-  /** None yet, behind so many columns of the input. */
+  /** None yet, behind this many columns of the input. */
   public FilterColumns(int inputWidth) {
     this.inputWidth = inputWidth;
   }

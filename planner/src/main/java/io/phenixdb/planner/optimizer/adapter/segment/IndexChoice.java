@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * decided when the scan starts, from the number of entries in its ranges.
  */
 final class IndexChoice {
-  /** The scan counts the entries of at most so many alternatives. */
+  /** The scan counts the entries of at most this many alternatives. */
   private static final int MAX_ALTERNATIVES = 6;
 
   private final TableDefinition table;

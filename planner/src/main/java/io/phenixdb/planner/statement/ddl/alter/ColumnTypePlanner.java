@@ -42,7 +42,7 @@ import org.apache.calcite.sql.SqlNode;
 /** Plans ALTER COLUMN ... TYPE. */
 record ColumnTypePlanner(DdlScope scope) {
 
-  /** A change that keeps every stored value as it is, or one that computes all anew. */
+  /** A change that keeps every stored value as it is, or one that computes all again. */
   void change(Alteration alteration, SetColumnType set) {
     TableDraft draft = alteration.draft;
     int ordinal = CatalogNames.column(draft.definition(), set.column());
@@ -215,7 +215,7 @@ record ColumnTypePlanner(DdlScope scope) {
     }
   }
 
-  /** The hidden column of an index is computed anew with the rows, if it can hold the results. */
+  /** The hidden column of an index is recomputed with the rows, if it can hold the results. */
   private void regenerate(Alteration alteration, SetColumnType set, ColumnDefinition column) {
     TableDraft draft = alteration.draft;
     for (ColumnDefinition kept : draft.columns) {

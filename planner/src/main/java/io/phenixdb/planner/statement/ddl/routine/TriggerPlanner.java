@@ -242,7 +242,7 @@ public record TriggerPlanner(DdlScope scope) {
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(renamed)));
   }
 
-  /** A trigger of a table; 42704 when there is none of the name. */
+  /** A trigger of a table; 42704 for an unknown name. */
   private TriggerDefinition required(SqlNode place, Subject table, String name) {
     TriggerDefinition trigger = find(table, name);
     if (trigger == null) {

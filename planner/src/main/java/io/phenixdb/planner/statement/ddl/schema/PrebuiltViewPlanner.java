@@ -120,7 +120,7 @@ record PrebuiltViewPlanner(DdlScope scope) {
     }
   }
 
-  /** An aggregate over the table would go on following its stored rows, not its new sources. */
+  /** An aggregate over the table would continue following its stored rows, not its new sources. */
   private void requireUnfollowed(SqlNode place, TableDefinition table) {
     for (TableDefinition other : scope.catalog().tables().values()) {
       if (other.continuous() instanceof ContinuousAggregate continuous

@@ -109,7 +109,7 @@ public final class RenameSchemaPlanner {
     return moves(name) ? new QualifiedName(newName, name.name()) : name;
   }
 
-  /** Each type is read anew, because it holds copies of the types of its fields. */
+  /** Each type is read again, because it holds copies of the types of its fields. */
   private void moveTypes() {
     for (TypeDefinition type : Catalog.inSchema(catalog.types(), oldName).values()) {
       TypeDefinition current = Objects.requireNonNull(catalog.after(changes).type(type.id()));

@@ -117,7 +117,7 @@ public record SessionPlanner(DdlScope scope) {
     return new Command.SetConstraints(names, statement.deferred());
   }
 
-  /** Whether a constraint of a schema is deferrable; null when there is none of the name. */
+  /** Whether a constraint of a schema is deferrable; null for an unknown name. */
   private @Nullable Boolean isDeferrable(QualifiedName name) {
     Boolean found = null;
     for (TableDefinition table : scope.catalog().tables().values()) {

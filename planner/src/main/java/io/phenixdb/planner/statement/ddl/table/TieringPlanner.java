@@ -59,7 +59,7 @@ public final class TieringPlanner {
     return steps;
   }
 
-  /** The tier of a name, or the tier of one's own; 42704 for an unknown one. */
+  /** The built-in or user-defined tier of a name; 42704 for an unknown one. */
   public static TierPlace place(SqlIdentifier name, Catalog catalog) {
     for (TierDefinition own : catalog.tiers()) {
       if (own.name().equals(CatalogNames.last(name))) {

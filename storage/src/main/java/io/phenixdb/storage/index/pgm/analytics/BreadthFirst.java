@@ -145,7 +145,7 @@ final class BreadthFirst {
     }
   }
 
-  /** Goes on bottom-up until the front is small, puts it into the queue, returns its depth. */
+  /** Continues bottom-up until the front is small, puts it into the queue, returns its depth. */
   private int bottomUp(int depth) {
     int words = (depths.length + 63) >>> 6;
     long[] front = new long[words];

@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * <p>Several threads choose for a batch of vertices at a time, all from the communities before it.
  * Then the vertices move one after the other, in their order; where an earlier one of the batch has
- * come to or left one of the two communities, the choice is made again. So every move raises
+ * joined or left one of the two communities, the choice is made again. So every move raises
  * modularity, and what comes out does not depend on the number of threads. Takes O(edges) a round.
  */
 final class CommunityMoves {

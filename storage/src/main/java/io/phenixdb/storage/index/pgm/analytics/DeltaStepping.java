@@ -25,7 +25,7 @@ final class DeltaStepping {
   private static final byte FAR = 1;
   private static final byte NEAR = 2;
 
-  /** A bucket takes about one in so many of the vertices that wait. */
+  /** A bucket takes about one in this many of the vertices that wait. */
   private static final int SHARE = 4;
 
   private static final int SAMPLES = 256;
@@ -91,7 +91,7 @@ final class DeltaStepping {
   }
 
   /**
-   * Goes on from vertices whose edges have not been followed at their present distance; returns
+   * Continues from vertices whose edges have not been followed at their present distance; returns
    * such vertices, few unless it has given up.
    */
   VertexList run(VertexList waiting) {

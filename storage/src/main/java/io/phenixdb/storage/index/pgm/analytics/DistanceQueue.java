@@ -8,7 +8,7 @@ final class DistanceQueue {
   private final double[] distances;
   private final int[] heap;
 
-  /** Where a vertex lies in the heap, plus one; 0 where it does not. */
+  /** The position of a vertex in the heap, plus one; 0 if it is absent. */
   private final int[] places;
 
   private int size;

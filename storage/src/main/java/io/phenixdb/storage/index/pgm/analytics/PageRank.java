@@ -77,7 +77,7 @@ public final class PageRank {
     /** What a vertex gives to each of the vertices that its edges lead to. */
     private final double[] shares;
 
-    /** The same for the block at hand, which does not see it yet. */
+    /** The same for the current block, which does not see it yet. */
     private final double[] nextShares;
 
     Iterations(DenseGraph dense, double damping, int blocks) {

@@ -76,7 +76,7 @@ final class Peeling {
     return degrees;
   }
 
-  /** Goes on to the least degree that is left, and returns the vertices that have it. */
+  /** Advances to the least degree that is left, and returns the vertices that have it. */
   private VertexList nextLevel() {
     VertexList peeled = new VertexList();
     while (peeled.size() == 0 && left.size() > 0) {

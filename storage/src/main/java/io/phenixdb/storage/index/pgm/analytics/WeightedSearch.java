@@ -63,7 +63,7 @@ final class WeightedSearch {
     return distances;
   }
 
-  /** Dijkstra's algorithm until so many vertices wait, or none. */
+  /** Dijkstra's algorithm until this many vertices wait, or none. */
   private void nearestFirst(int most) {
     while (queue.size() > 0 && queue.size() < most) {
       if ((steps++ & CHECK_MASK) == 0) {

@@ -29,7 +29,7 @@ public final class DenseGraph {
   private final boolean reused;
   private final Incoming incoming;
 
-  /** The edges by where they lead to, once somebody has asked for them. */
+  /** The edges by target, computed on demand. */
   private static final class Incoming {
     private volatile @Nullable EdgeLists edges;
     private volatile @Nullable HubOrder hubs;
@@ -230,7 +230,7 @@ public final class DenseGraph {
     return eitherWay;
   }
 
-  /** Where the algorithm asks whether to go on. */
+  /** The guard that the algorithm checks for cancellation. */
   public SearchGuard guard() {
     return guard;
   }

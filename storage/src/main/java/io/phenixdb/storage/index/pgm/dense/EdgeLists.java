@@ -14,7 +14,7 @@ public final class EdgeLists {
   private final int[] starts;
   private final int[] neighbors;
 
-  /** Vertices that have edges, once somebody has asked; each thread would count the same. */
+  /** Vertices that have edges, counted on demand. The race is benign. */
   private int occupied = UNKNOWN;
 
   /** Edges from a vertex to itself, likewise. */
@@ -91,7 +91,7 @@ public final class EdgeLists {
   }
 
   /**
-   * As above, with vertices numbered anew.
+   * As above, with vertices renumbered.
    *
    * @param order by new number the vertex
    * @param numbers by vertex its new number

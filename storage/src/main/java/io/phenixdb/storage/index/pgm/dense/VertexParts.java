@@ -36,13 +36,13 @@ public final class VertexParts {
    * Parts by the number of edges.
    *
    * @param edges those that a pass looks at
-   * @param passes how often the vertices will be gone through, 0 when nobody knows
+   * @param passes how often the vertices will be gone through, 0 when unknown
    */
   public static VertexParts of(EdgeLists edges, SearchGuard guard, int passes) {
     return of(edges, guard, passes, PART_WORK);
   }
 
-  /** As above, with about so many vertices and edges a part. */
+  /** As above, with about this many vertices and edges a part. */
   public static VertexParts of(EdgeLists edges, SearchGuard guard, int passes, int partWork) {
     long work = (long) edges.edgeCount() + edges.vertexCount();
     int count = (int) Math.clamp(work / partWork, 1, MOST_PARTS);

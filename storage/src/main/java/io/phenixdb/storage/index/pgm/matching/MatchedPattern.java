@@ -109,7 +109,7 @@ public record MatchedPattern(List<@Nullable BitSet> accepted, List<Edge> edges) 
 
   /**
    * Whether another pattern is the same but for the numbers of its vertices, and so has as many
-   * matches. Tries out which vertex is which, and gives up an attempt at the first difference.
+   * matches. Tries mappings between the vertices, and backtracks at the first difference.
    */
   boolean isLike(MatchedPattern other) {
     int[] counterparts = new int[accepted.size()];

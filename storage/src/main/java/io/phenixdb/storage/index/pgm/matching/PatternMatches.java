@@ -25,7 +25,7 @@ public final class PatternMatches {
   private int depth;
   private int start = -1;
 
-  /** How often the match at hand is still to be handed out. */
+  /** The remaining repetitions of the current match. */
   private long repeats;
 
   private int calls;
@@ -64,7 +64,7 @@ public final class PatternMatches {
     return count;
   }
 
-  /** Goes on to another match; false when there is none. */
+  /** Advances to the next match; false when there is none. */
   private boolean advance() {
     while (true) {
       if ((++calls & CHECK_MASK) == 0) {

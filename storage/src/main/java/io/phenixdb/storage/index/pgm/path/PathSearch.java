@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxPaths bound on paths kept or enumerated in memory; beyond it the search fails with
  *     53200
  * @param costs for {@link Selector#CHEAPEST_K}, else null
- * @param guard asked whether the search may go on and hold so much memory
+ * @param guard asked whether the search may go on and hold this much memory
  */
 public record PathSearch(
     EdgeFilter edges,

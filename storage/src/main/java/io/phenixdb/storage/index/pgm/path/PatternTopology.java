@@ -78,7 +78,7 @@ public final class PatternTopology implements GraphTopology {
 
   private final Expansion kept = new Expansion();
 
-  /** A graph under an automaton of so many states. */
+  /** A graph under an automaton of this many states. */
   public PatternTopology(GraphTopology graph, int stateCount, List<Transition> transitions) {
     this.graph = graph;
     this.stateCount = stateCount;

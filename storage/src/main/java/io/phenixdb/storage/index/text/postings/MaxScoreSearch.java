@@ -27,7 +27,7 @@ final class MaxScoreSearch {
   /** More words are not worth sorting for each window. */
   private static final int MOST_WORDS = 64;
 
-  /** With so many documents for each posting, a {@link SparseSearch} is faster than windows. */
+  /** With this many documents for each posting, a {@link SparseSearch} is faster than windows. */
   private static final int SPARSE = 24;
 
   private final List<String> words;

@@ -28,7 +28,7 @@ final class PartSearch {
   /** Sets the bits of the documents that match, and adds to {@link #scores}. */
   private interface Matcher {
     /**
-     * Goes on from where the last window ended.
+     * Continues from where the last window ended.
      *
      * @param from first document of the window
      * @param to the one behind its last

@@ -25,7 +25,7 @@ final class PostingBlocks {
   /** A length code in each of the lowest {@link #CLASSES} bytes. */
   private static final int SHORTEST = 3;
 
-  /** A word is frequent that one of so many documents has. */
+  /** A word is frequent that one of this many documents has. */
   private static final int FREQUENT = 32;
 
   private final int[] blocks;

@@ -80,7 +80,7 @@ public final class TextIndex {
     }
   }
 
-  /** Forgets a row that nobody can see any more; nothing happens when it is not there. */
+  /** Forgets a row that no snapshot can see any more; nothing happens when it is not there. */
   public void remove(long rowId) {
     synchronized (lock) {
       int document = fresh.rows().document(rowId);
@@ -272,7 +272,7 @@ public final class TextIndex {
     }
   }
 
-  /** All rows as frozen parts, for whoever writes them to a file. */
+  /** All rows as frozen parts, for writing them to a file. */
   List<IndexSegment> frozen() {
     synchronized (lock) {
       freeze();

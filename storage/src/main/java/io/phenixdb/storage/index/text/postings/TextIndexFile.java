@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The posting lists of a {@link TextIndex} in a file, as {@code docs/formats/text-index.md} says.
- * Commits go on while one is written. Stateless.
+ * Commits continue while one is written. Stateless.
  */
 public final class TextIndexFile {
   private static final int MOST_PARTS = 1 << 16;
