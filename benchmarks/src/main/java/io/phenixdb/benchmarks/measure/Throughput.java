@@ -35,8 +35,16 @@ public record Throughput(Summary perSecond, Summary cpuMicros) {
    */
   public static Throughput measure(List<? extends Operation> operations, Sampling sampling)
       throws Exception {
+    return measure(operations, sampling, () -> {});
+  }
+
+  /** The same, with an action between the warm-up and the first sample. */
+  static Throughput measure(
+      List<? extends Operation> operations, Sampling sampling, Runnable afterWarmUp)
+      throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(operations.size())) {
       warmUp(threads, operations, sampling.warmupMillis());
+      afterWarmUp.run();
       double[] perSecond = new double[sampling.samples()];
       double[] cpuMicros = new double[sampling.samples()];
       for (int i = 0; i < sampling.samples(); i++) {

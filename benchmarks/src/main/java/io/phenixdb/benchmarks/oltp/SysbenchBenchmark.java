@@ -32,16 +32,25 @@ public final class SysbenchBenchmark implements Benchmark {
 
   private static List<Measurement> measure(SqlEngine engine, Workbench bench) throws Exception {
     int rows = bench.scale().rows();
-    try (Terminals terminals = new Terminals(engine, bench.scale())) {
+    try (Terminals terminals = new Terminals(engine)) {
       bench.say(engine.name());
       new Client(terminals.first(), rows, -1).load();
       List<Measurement> measurements = new ArrayList<>();
       measurements.addAll(
-          terminals.measure("point select", (one, n) -> new Client(one, rows, n)::pointSelect));
+          terminals.measure(
+              "point select",
+              bench.scale().sampling(),
+              (one, n) -> new Client(one, rows, n)::pointSelect));
       measurements.addAll(
-          terminals.measure("read only", (one, n) -> new Client(one, rows, n)::readOnly));
+          terminals.measure(
+              "read only",
+              bench.scale().sampling(),
+              (one, n) -> new Client(one, rows, n)::readOnly));
       measurements.addAll(
-          terminals.measure("read write", (one, n) -> new Client(one, rows, n)::readWrite));
+          terminals.measure(
+              "read write",
+              bench.scale().sustainedSampling(),
+              (one, n) -> new Client(one, rows, n)::readWrite));
       new Client(terminals.first(), rows, -1).checkCount();
       return measurements;
     }

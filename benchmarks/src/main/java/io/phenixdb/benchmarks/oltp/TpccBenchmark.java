@@ -25,13 +25,15 @@ public final class TpccBenchmark implements Benchmark {
 
   private static List<Measurement> measure(SqlEngine engine, Workbench bench) throws Exception {
     TpccSize size = bench.scale().isQuick() ? TpccSize.QUICK : TpccSize.FULL;
-    try (Terminals terminals = new Terminals(engine, bench.scale())) {
+    try (Terminals terminals = new Terminals(engine)) {
       bench.say(engine.name() + ": loading");
       new TpccLoader(terminals.first(), size).load();
       bench.say(engine.name() + ": running");
       List<Measurement> measurements =
           terminals.measure(
-              "TPC-C transactions", (terminal, n) -> new TpccClient(terminal, size, n)::next);
+              "TPC-C transactions",
+              bench.scale().sustainedSampling(),
+              (terminal, n) -> new TpccClient(terminal, size, n)::next);
       bench.say(engine.name() + ": checking");
       TpccConsistency.check(terminals.first(), size);
       return measurements;

@@ -52,6 +52,11 @@ public record Scale(
     return isQuick() ? sampling : new Sampling(3_000, 1_000, 5);
   }
 
+  /** One long sample, for loads that write. A median of short ones would hide the checkpoints. */
+  public Sampling sustainedSampling() {
+    return isQuick() ? sampling : new Sampling(5_000, 60_000, 1);
+  }
+
   /** Whether it only shows that everything runs. */
   public boolean isQuick() {
     return rounds == 1;

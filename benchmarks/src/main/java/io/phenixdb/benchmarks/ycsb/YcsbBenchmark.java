@@ -1,12 +1,11 @@
 package io.phenixdb.benchmarks.ycsb;
 
 import io.phenixdb.benchmarks.engine.SqlEngines;
-import io.phenixdb.benchmarks.measure.Latencies;
+import io.phenixdb.benchmarks.measure.ClosedLoop;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.measure.Ratios;
 import io.phenixdb.benchmarks.measure.Sampling;
-import io.phenixdb.benchmarks.measure.Throughput;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
@@ -19,14 +18,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 
 /**
  * The six workloads, one after the other on one table of 100,000 records, for one server after the
- * other. Each server has a process of its own and keeps the table in files. Eight clients send
- * their next request when the one before is answered, so that a stall counts once for each of them
- * in the percentile.
+ * other. Each server has a process of its own and keeps the table in files. Eight clients run in a
+ * {@link ClosedLoop}.
  */
 public final class YcsbBenchmark implements Benchmark {
   private static final int CLIENTS = 8;
@@ -34,7 +30,6 @@ public final class YcsbBenchmark implements Benchmark {
 
   private static final Duration WARMUP = Duration.ofSeconds(20);
   private static final Sampling REHEARSAL = new Sampling(100, 1_000, 1);
-  private static final Sampling SAMPLING = new Sampling(1_500, 1_000, 3);
 
   @Override
   public String name() {
@@ -92,15 +87,15 @@ public final class YcsbBenchmark implements Benchmark {
       }
       bench.say(server.name() + ": loading");
       clients.getFirst().load();
-      boolean quick = bench.scale().isQuick();
+
       bench.say(server.name() + ": warming up");
-      if (!quick) {
+      if (!bench.scale().isQuick()) {
         warmUp(clients);
       }
       for (Workload workload : Workload.values()) {
         bench.say(server.name() + ": " + workload.title());
         measurements.addAll(
-            measure(server.name(), workload, clients, quick ? bench.scale().sampling() : SAMPLING));
+            measure(server.name(), workload, clients, bench.scale().sustainedSampling()));
       }
       clients.getFirst().checkCount();
     } finally {
@@ -132,24 +127,8 @@ public final class YcsbBenchmark implements Benchmark {
 
   private static List<Measurement> measure(
       String engine, Workload workload, List<Client> clients, Sampling sampling) throws Exception {
-    long measuredFrom = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sampling.warmupMillis());
-    List<LongStream.Builder> nanos = new ArrayList<>();
-    List<Operation> operations = new ArrayList<>();
-    for (Client client : clients) {
-      LongStream.Builder own = LongStream.builder();
-      nanos.add(own);
-      operations.add(() -> {
-        long start = System.nanoTime();
-        client.request(workload);
-        if (start - measuredFrom >= 0) {
-          own.add(System.nanoTime() - start);
-        }
-      });
-    }
-    Throughput throughput = Throughput.measure(operations, sampling);
-    Latencies latencies = Latencies.of(nanos.stream().map(own -> own.build().toArray()).toList());
-    return List.of(
-        Measurement.of(workload.title(), engine, throughput.perSecond(), "1/s"),
-        Measurement.single(workload.title() + ", p99", engine, latencies.micros(0.99) / 1e3, "ms"));
+    List<Operation> requests =
+        clients.stream().<Operation>map(client -> () -> client.request(workload)).toList();
+    return ClosedLoop.measure(workload.title(), engine, requests, sampling);
   }
 }
