@@ -6,6 +6,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** The per-second measurements of a soak test, and their evaluation. Confined to one thread. */
 final class Timeline {
@@ -14,9 +15,7 @@ final class Timeline {
 
   private static final double MIN_RATE = 0.9;
   private static final double MAX_GROWTH = 1.25;
-  private static final int PLOT_WIDTH = 900;
-  private static final int PLOT_HEIGHT = 100;
-  private static final int TITLE_HEIGHT = 30;
+  private static final int PLOTTED_POINTS = 360;
 
   /** The columns of a sample. In a cluster, the node with the greatest value counts. */
   enum Measure {
@@ -124,26 +123,24 @@ final class Timeline {
     return csv.append('\n').toString();
   }
 
-  /** One plot for each measure, from zero to its maximum. */
+  /**
+   * One plot for each measure. A point is the maximum of its interval, or the mean for the rate.
+   */
   String svg() {
-    StringBuilder svg = new StringBuilder();
-    int bottom = 0;
+    int step = Math.max(1, Math.ceilDiv(samples.size(), PLOTTED_POINTS));
+    List<List<Sample>> intervals = samples.stream().gather(Gatherers.windowFixed(step)).toList();
+    Plots plots = new Plots(lengthSeconds());
     for (Measure measure : Measure.values()) {
-      bottom += TITLE_HEIGHT + PLOT_HEIGHT;
-      double max = Math.max(1, of(measure, samples).getMax());
-      svg.append(
-          "<text y='%d'>%s, 0 to %d</text><polyline fill='none' stroke='steelblue' points='"
-              .formatted(bottom - PLOT_HEIGHT - 5, measure.title(), Math.round(max)));
-      for (Sample sample : samples) {
-        svg.append(
-            Math.round(sample.toSeconds() / lengthSeconds() * PLOT_WIDTH)
-                + ","
-                + Math.round(bottom - sample.get(measure) / max * PLOT_HEIGHT)
-                + " ");
-      }
-      svg.append("'/>\n");
+      plots.add(measure.title(), intervals.stream().map(some -> point(measure, some)).toList());
     }
-    return "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d' font-family='sans-serif'>%n%s</svg>%n"
-        .formatted(PLOT_WIDTH, bottom, svg);
+    return plots.svg();
+  }
+
+  private static Plots.Point point(Measure measure, List<Sample> some) {
+    return new Plots.Point(
+        some.getLast().toSeconds(),
+        measure == Measure.TRANSACTIONS_PER_SECOND
+            ? mean(measure, some)
+            : of(measure, some).getMax());
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.torture.soak;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.torture.campaign.Tally;
 import java.io.PrintWriter;
@@ -58,6 +59,16 @@ class SoakTest {
     assertEquals(
         new Timeline.Goal(false, "the final rate is 85 % of the early one"),
         run.goals(100 << 20, true).getFirst());
+  }
+
+  @Test
+  void plotsOfALongRunKeepASingleStall() {
+    Timeline run = new Timeline();
+    for (int second = 0; second < 5_400; second++) {
+      run.add(1, 1_000, 5, second == 2_000 ? 987 : 50, 300, 40, 90, 150);
+    }
+    assertTrue(run.svg().contains(">987<"));
+    assertTrue(run.svg().contains(">90 min<"));
   }
 
   private static List<Boolean> met(Timeline timeline) {
