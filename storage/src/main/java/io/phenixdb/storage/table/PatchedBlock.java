@@ -1,6 +1,7 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.ColumnGather;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.type.DataType;

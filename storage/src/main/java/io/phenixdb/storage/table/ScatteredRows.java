@@ -1,5 +1,6 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.column.batch.ColumnGather;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,12 @@ import java.util.Arrays;
 final class Growth {
   private Growth() {}
 
+  static int[] to(int[] values, int needed) {
+    return needed <= values.length
+        ? values
+        : Arrays.copyOf(values, capacity(values.length, needed));
+  }
+
   static long[] to(long[] values, int needed) {
     return needed <= values.length
         ? values

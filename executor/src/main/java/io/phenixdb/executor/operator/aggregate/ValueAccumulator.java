@@ -1,72 +1,71 @@
 package io.phenixdb.executor.operator.aggregate;
 
 import io.phenixdb.executor.function.comparison.OnlyRowEvaluator;
-import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.codec.ValueOrder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Aggregates that keep one of the values, of any type: MIN, MAX, ANY_VALUE, SINGLE_VALUE. A group's
- * value is copied only when it changes.
- */
+/** Aggregates that keep one of the values, of any type: MIN, MAX, ANY_VALUE, SINGLE_VALUE. */
 final class ValueAccumulator implements Accumulator {
   private final AggregateFunction function;
   private final int argument;
-  private final DataType type;
+
   private final ValueOrder order;
-  private @Nullable ColumnVector[] best = new ColumnVector[16];
-  private long bytes;
+  private final ValueSlots values;
 
   ValueAccumulator(AggregateFunction function, int argument, DataType type) {
     this.function = function;
     this.argument = argument;
-    this.type = type;
+    this.values = new ValueSlots(type);
     this.order = ValueOrder.of(type);
   }
 
   @Override
   public void ensure(int groups) {
-    best = Growth.to(best, groups);
+    values.ensure(groups);
   }
 
   @Override
   public void add(Batch input, int[] groups) {
-    ColumnVector column = input.column(argument);
-    for (int i = 0; i < input.size(); i++) {
-      offer(groups[i], column, i);
+    if (function != AggregateFunction.SINGLE_VALUE
+        && input.source(argument) instanceof BytesColumn source
+        && source.dictionary() == null) {
+      // Gathering the selected rows would copy every value, although few are kept.
+      for (int i = 0; i < input.size(); i++) {
+        int row = input.sourceRow(i);
+        if (row >= 0) {
+          offer(groups[i], source, row);
+        }
+      }
+    } else {
+      ColumnVector column = input.column(argument);
+      for (int i = 0; i < input.size(); i++) {
+        offer(groups[i], column, i);
+      }
     }
+    values.flush();
   }
 
   private void offer(int group, ColumnVector column, int row) {
-    ColumnVector current = best[group];
     if (function == AggregateFunction.SINGLE_VALUE) {
-      if (current != null) {
+      if (!values.isEmpty(group)) {
         throw OnlyRowEvaluator.severalRows();
       }
-      replace(group, column, row);
-    } else if (!column.isNull(row) && (current == null || wins(column, row, current))) {
-      replace(group, column, row);
+      values.set(group, column, row);
+    } else if (!column.isNull(row) && (values.isEmpty(group) || wins(column, row, group))) {
+      values.set(group, column, row);
     }
   }
 
-  private boolean wins(ColumnVector column, int row, ColumnVector current) {
+  private boolean wins(ColumnVector column, int row, int group) {
     return switch (function) {
-      case MIN -> order.compare(column, row, current, 0) < 0;
-      case MAX -> order.compare(column, row, current, 0) > 0;
+      case MIN -> order.compare(column, row, values.column(group), values.row(group)) < 0;
+      case MAX -> order.compare(column, row, values.column(group), values.row(group)) > 0;
       default -> false;
     };
-  }
-
-  private void replace(int group, ColumnVector column, int row) {
-    ColumnVector old = best[group];
-    ColumnVector value = column.gather(new int[] {row}, 1);
-    bytes += Columns.sizeBytes(value) - (old == null ? -64 : Columns.sizeBytes(old));
-    best[group] = value;
   }
 
   @Override
@@ -76,36 +75,22 @@ final class ValueAccumulator implements Accumulator {
 
   @Override
   public void merge(Accumulator other, int[] groups, int count) {
-    ValueAccumulator from = (ValueAccumulator) other;
+    ValueSlots from = ((ValueAccumulator) other).values;
     for (int i = 0; i < count; i++) {
-      ColumnVector value = from.best[i];
-      if (value != null) {
-        offer(groups[i], value, 0);
+      if (!from.isEmpty(i)) {
+        offer(groups[i], from.column(i), from.row(i));
       }
     }
+    values.flush();
   }
 
   @Override
   public ColumnVector finish(int groups) {
-    return column(type, best, groups);
-  }
-
-  /** The values of groups, one in each column; NULL where there is none. */
-  static ColumnVector column(DataType type, @Nullable ColumnVector[] values, int groups) {
-    ColumnBuilder out = new ColumnBuilder(type);
-    for (int group = 0; group < groups; group++) {
-      ColumnVector value = values[group];
-      if (value == null) {
-        out.appendNull();
-      } else {
-        out.appendFrom(value, 0);
-      }
-    }
-    return out.build();
+    return values.toColumn(groups);
   }
 
   @Override
   public long sizeBytes() {
-    return bytes + best.length * 8L;
+    return values.sizeBytes();
   }
 }

@@ -1,27 +1,23 @@
 package io.phenixdb.executor.operator.aggregate;
 
-import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.codec.ValueOrder;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * MIN_BY and MAX_BY: the value of the row whose key is the smallest or largest, the first of them
- * where several are. A group's row is copied only when it changes.
+ * where several are.
  */
 final class ValueByAccumulator implements Accumulator {
-  private static final int GROUP_BYTES = 64;
 
   private final boolean largest;
   private final int argument;
   private final int key;
-  private final DataType type;
+
   private final ValueOrder order;
-  private @Nullable ColumnVector[] keys = new ColumnVector[16];
-  private @Nullable ColumnVector[] values = new ColumnVector[16];
-  private long bytes;
+  private final ValueSlots keys;
+  private final ValueSlots values;
 
   /**
    * No groups yet.
@@ -33,15 +29,16 @@ final class ValueByAccumulator implements Accumulator {
   ValueByAccumulator(boolean largest, int argument, DataType type, int key, DataType keyType) {
     this.largest = largest;
     this.argument = argument;
-    this.type = type;
+    this.keys = new ValueSlots(keyType);
+    this.values = new ValueSlots(type);
     this.key = key;
     this.order = ValueOrder.of(keyType);
   }
 
   @Override
   public void ensure(int groups) {
-    keys = Growth.to(keys, groups);
-    values = Growth.to(values, groups);
+    keys.ensure(groups);
+    values.ensure(groups);
   }
 
   @Override
@@ -49,32 +46,24 @@ final class ValueByAccumulator implements Accumulator {
     ColumnVector of = input.column(argument);
     ColumnVector by = input.column(key);
     for (int row = 0; row < input.size(); row++) {
-      offer(groups[row], of, by, row);
+      if (wins(by, row, groups[row])) {
+        keys.set(groups[row], by, row);
+        values.set(groups[row], of, row);
+      }
     }
+    keys.flush();
+    values.flush();
   }
 
-  private void offer(int group, ColumnVector of, ColumnVector by, int row) {
-    ColumnVector best = keys[group];
-    if (by.isNull(row) || (best != null && !wins(by, row, best))) {
-      return;
+  private boolean wins(ColumnVector by, int row, int group) {
+    if (by.isNull(row)) {
+      return false;
     }
-    int[] position = {row};
-    ColumnVector value = of.gather(position, 1);
-    ColumnVector newKey = by.gather(position, 1);
-    bytes += sizeBytes(newKey, value) - sizeBytes(best, values[group]);
-    keys[group] = newKey;
-    values[group] = value;
-  }
-
-  private boolean wins(ColumnVector by, int row, ColumnVector best) {
-    int compared = order.compare(by, row, best, 0);
+    if (keys.isEmpty(group)) {
+      return true;
+    }
+    int compared = order.compare(by, row, keys.column(group), keys.row(group));
     return largest ? compared > 0 : compared < 0;
-  }
-
-  private static long sizeBytes(@Nullable ColumnVector best, @Nullable ColumnVector value) {
-    return best == null || value == null
-        ? 0
-        : GROUP_BYTES + Columns.sizeBytes(best) + Columns.sizeBytes(value);
   }
 
   @Override
@@ -85,22 +74,23 @@ final class ValueByAccumulator implements Accumulator {
   @Override
   public void merge(Accumulator other, int[] groups, int count) {
     ValueByAccumulator from = (ValueByAccumulator) other;
-    for (int group = 0; group < count; group++) {
-      ColumnVector best = from.keys[group];
-      ColumnVector value = from.values[group];
-      if (best != null && value != null) {
-        offer(groups[group], value, best, 0);
+    for (int i = 0; i < count; i++) {
+      if (wins(from.keys.column(i), from.keys.row(i), groups[i])) {
+        keys.set(groups[i], from.keys.column(i), from.keys.row(i));
+        values.set(groups[i], from.values.column(i), from.values.row(i));
       }
     }
+    keys.flush();
+    values.flush();
   }
 
   @Override
   public ColumnVector finish(int groups) {
-    return ValueAccumulator.column(type, values, groups);
+    return values.toColumn(groups);
   }
 
   @Override
   public long sizeBytes() {
-    return bytes + 8L * (keys.length + values.length);
+    return keys.sizeBytes() + values.sizeBytes();
   }
 }

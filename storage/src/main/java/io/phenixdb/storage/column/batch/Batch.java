@@ -144,6 +144,11 @@ public final class Batch {
     return right == null ? sources[index] : column(index);
   }
 
+  /** The position of a row in each {@link #source}; negative for a row of NULLs. */
+  public int sourceRow(int row) {
+    return right != null || isWhole() ? row : physical()[row];
+  }
+
   /**
    * The rows of this batch at the given positions, in that order. Nothing is copied but positions:
    * columns that were never read stay as they are.

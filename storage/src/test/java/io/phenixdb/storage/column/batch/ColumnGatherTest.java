@@ -1,12 +1,7 @@
-package io.phenixdb.storage.table;
+package io.phenixdb.storage.column.batch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.phenixdb.storage.column.batch.BytesColumn;
-import io.phenixdb.storage.column.batch.ColumnBuilder;
-import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.DoubleColumn;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import java.util.SplittableRandom;

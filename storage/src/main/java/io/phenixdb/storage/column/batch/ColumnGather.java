@@ -1,10 +1,5 @@
-package io.phenixdb.storage.table;
+package io.phenixdb.storage.column.batch;
 
-import io.phenixdb.storage.column.batch.BytesColumn;
-import io.phenixdb.storage.column.batch.ColumnBuilder;
-import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each row is likely to miss the processor's cache. The work is therefore split into short loops
  * whose loads do not depend on each other, so that the misses overlap.
  */
-final class ColumnGather {
+public final class ColumnGather {
   private static final int CACHE_LINE_BYTES = 64;
 
   private final ColumnVector[] sources;
@@ -28,14 +23,15 @@ final class ColumnGather {
   private int prefetched;
 
   /** Row {@code i} is row {@code positions[i]} of {@code sources[sourceOfRow[i]]}. */
-  ColumnGather(ColumnVector[] sources, int[] sourceOfRow, int[] positions, int count) {
+  public ColumnGather(ColumnVector[] sources, int[] sourceOfRow, int[] positions, int count) {
     this.sources = sources;
     this.sourceOfRow = sourceOfRow;
     this.positions = positions;
     this.count = count;
   }
 
-  ColumnVector column(DataType type) {
+  /** The rows as a new column, which shares no array with the sources. */
+  public ColumnVector column(DataType type) {
     if (type.layout() == Layout.LONG && allAre(LongColumn.class)) {
       return longs(type);
     }
