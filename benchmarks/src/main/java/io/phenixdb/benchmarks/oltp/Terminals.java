@@ -15,12 +15,10 @@ final class Terminals implements AutoCloseable {
   private static final int CLIENTS = 4;
 
   private final SqlEngine engine;
-
   private final List<Terminal> terminals = new ArrayList<>();
 
   Terminals(SqlEngine engine) throws SQLException {
     this.engine = engine;
-
     for (int i = 0; i < CLIENTS; i++) {
       terminals.add(new Terminal(engine));
     }

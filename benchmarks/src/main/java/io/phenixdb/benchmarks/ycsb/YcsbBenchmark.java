@@ -87,7 +87,6 @@ public final class YcsbBenchmark implements Benchmark {
       }
       bench.say(server.name() + ": loading");
       clients.getFirst().load();
-
       bench.say(server.name() + ": warming up");
       if (!bench.scale().isQuick()) {
         warmUp(clients);

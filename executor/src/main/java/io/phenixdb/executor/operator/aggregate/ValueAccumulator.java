@@ -12,7 +12,6 @@ import io.phenixdb.storage.column.type.DataType;
 final class ValueAccumulator implements Accumulator {
   private final AggregateFunction function;
   private final int argument;
-
   private final ValueOrder order;
   private final ValueSlots values;
 

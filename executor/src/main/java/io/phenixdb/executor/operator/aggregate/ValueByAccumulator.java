@@ -10,11 +10,9 @@ import io.phenixdb.storage.column.type.DataType;
  * where several are.
  */
 final class ValueByAccumulator implements Accumulator {
-
   private final boolean largest;
   private final int argument;
   private final int key;
-
   private final ValueOrder order;
   private final ValueSlots keys;
   private final ValueSlots values;
