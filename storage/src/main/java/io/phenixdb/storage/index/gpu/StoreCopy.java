@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #written} is called by the store's writer, all else under the lock of the {@link Gpu}.
  */
 final class StoreCopy {
-  /** Room is made for one part in this many more, and recreated when as much is lacking. */
+  /** Room is made for one part in this many more, and made again when as much is lacking. */
   private static final int GROWTH = 8;
 
   private final VectorStore store;
