@@ -26,6 +26,7 @@ import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.monitor.cost.Accounting;
+import io.phenixdb.executor.monitor.cost.PowerSampler;
 import io.phenixdb.executor.monitor.metrics.EngineMeters;
 import io.phenixdb.executor.monitor.metrics.StatementMetrics;
 import io.phenixdb.executor.monitor.tuning.Advisor;
@@ -116,7 +117,11 @@ public final class EmbeddedDatabase implements Database {
 
   /** What the databases of a server have from the main one. */
   private record Shared(
-      Databases databases, SessionRegistry sessions, MemoryBudget memory, WorkerPool workers) {}
+      Databases databases,
+      SessionRegistry sessions,
+      MemoryBudget memory,
+      WorkerPool workers,
+      PowerSampler power) {}
 
   /**
    * Opens or creates a database. The caller closes it.
@@ -223,7 +228,9 @@ public final class EmbeddedDatabase implements Database {
     settings.add(learning.setting());
     Advisor advisor = new Advisor(engine, statements, plans, options.storage().clock());
     Accounting accounting = new Accounting(engine, statements, options.storage().clock());
-    this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), meters);
+    PowerSampler power =
+        ofMain == null ? new PowerSampler(options.storage().clock()) : ofMain.power();
+    this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), power, meters);
     MemoryBudget memory =
         ofMain == null
             ? new MemoryBudget("the database", options.memoryBytes(), MemoryPool.OF_PROCESS)
@@ -231,7 +238,9 @@ public final class EmbeddedDatabase implements Database {
     this.group =
         ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;
     this.shared =
-        ofMain == null ? new Shared(requireNonNull(group), registry, memory, workers) : ofMain;
+        ofMain == null
+            ? new Shared(requireNonNull(group), registry, memory, workers, power)
+            : ofMain;
     this.services =
         new SessionServices(
             name,
@@ -283,7 +292,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
     engine.answerCalls(channel -> new ForwardedSession(this, channel));
-    monitor.start(ofMain == null);
+    monitor.start(ofMain == null, registry.activity());
     if (options.storage().background()) {
       mirrors.start();
       aggregates.poll(
@@ -295,7 +304,7 @@ public final class EmbeddedDatabase implements Database {
             return tuner.run(workers.cpuClock());
           });
       if (TextEmbedder.isInstalled()) {
-        embeddings.start();
+        embeddings.start(registry.activity());
       }
     }
     if (options.storage().background() && !options.storage().readOnly()) {

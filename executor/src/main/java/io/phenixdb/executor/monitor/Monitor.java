@@ -6,6 +6,7 @@ import io.phenixdb.executor.monitor.cost.CostForecast;
 import io.phenixdb.executor.monitor.cost.CostMeters;
 import io.phenixdb.executor.monitor.cost.CostPlacement;
 import io.phenixdb.executor.monitor.cost.EnergyMeter;
+import io.phenixdb.executor.monitor.cost.PowerSampler;
 import io.phenixdb.executor.monitor.cost.Prices;
 import io.phenixdb.executor.monitor.cost.UsageHistory;
 import io.phenixdb.executor.monitor.cost.UsageSample;
@@ -19,9 +20,9 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class Monitor implements AutoCloseable {
   private final SystemSettings settings;
   private final Prices prices;
   private final UsageHistory history;
+  private final PowerSampler power;
   private final EnergyMeter energy;
   private final CostPlacement placement;
   private final CostMeters costMeters;
@@ -51,6 +53,7 @@ public final class Monitor implements AutoCloseable {
       StorageOptions options,
       SystemSettings settings,
       DecisionLog decisions,
+      PowerSampler power,
       MeterRegistry meters) {
     StorageEngine engine = accounting.engine();
     Path directory = engine.directory();
@@ -61,7 +64,8 @@ public final class Monitor implements AutoCloseable {
         new UsageHistory(
             accounting,
             () -> directory == null ? UsageSample.NO_DISK : directory.toFile().getUsableSpace());
-    this.energy = new EnergyMeter(ROOT, settings, Monitor::processCpu, options.clock());
+    this.power = power;
+    this.energy = new EnergyMeter(power, settings);
     this.placement = new CostPlacement(engine, prices, settings);
     this.costMeters = new CostMeters(meters, prices, energy);
     this.health = new DataHealth(engine, decisions, meters, options.clock());
@@ -69,28 +73,22 @@ public final class Monitor implements AutoCloseable {
     this.scheduler = new Scheduler(() -> engine.upkeep().countFailure());
   }
 
-  private static Duration processCpu() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-  }
-
   /**
    * Starts the background work, if the options ask for it.
    *
    * @param main whether this is the main database of its server
    */
-  public synchronized void start(boolean main) {
+  public synchronized void start(boolean main, Activity activity) {
     if (main) {
       process = new ProcessSettings(ROOT, settings, options.background() ? scheduler : null);
     }
     if (options.background()) {
-      scheduler.repeat("costs", PAUSE_MILLIS, this::sampleCosts);
+      if (main) {
+        scheduler.repeat("power", PAUSE_MILLIS, power::sample);
+      }
+      scheduler.poll("costs", PAUSE_MILLIS, activity, () -> costMeters.show(history.forecast()));
       scheduler.repeat("health", PAUSE_MILLIS, () -> health.step(tunesItself(), this::checkOpen));
     }
-  }
-
-  private void sampleCosts() {
-    energy.sample();
-    costMeters.show(history.forecast());
   }
 
   private boolean tunesItself() {

@@ -9,6 +9,7 @@ import io.phenixdb.executor.monitor.cost.Accounting;
 import io.phenixdb.executor.monitor.cost.CostForecast;
 import io.phenixdb.executor.monitor.cost.CostMeters;
 import io.phenixdb.executor.monitor.cost.EnergyMeter;
+import io.phenixdb.executor.monitor.cost.PowerSampler;
 import io.phenixdb.executor.monitor.cost.Prices;
 import io.phenixdb.executor.monitor.cost.Usage;
 import io.phenixdb.executor.monitor.cost.UsageHistory;
@@ -183,7 +184,7 @@ class CostTest {
     new CostMeters(
             registry,
             new Prices(db.database.engine(), settings),
-            new EnergyMeter(folder, settings, () -> Duration.ZERO, db.clock))
+            new EnergyMeter(new PowerSampler(db.clock), settings))
         .show(forecast);
     assertEquals(864_000, registry.get("phenix.forecast.disk.full.seconds").gauge().value());
   }

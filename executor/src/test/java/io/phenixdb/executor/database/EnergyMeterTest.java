@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.monitor.cost.EnergyMeter;
+import io.phenixdb.executor.monitor.cost.PowerSampler;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.setting.SystemSettings;
@@ -23,12 +24,13 @@ class EnergyMeterTest {
   private final Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
   private final TurnedClock clock = new TurnedClock();
   private Duration cpu = Duration.ZERO;
+  private PowerSampler sampler;
   private EnergyMeter meter;
 
   @BeforeEach
   void create() {
-    meter =
-        new EnergyMeter(root, new SystemSettings(database.engine().settings()), () -> cpu, clock);
+    sampler = new PowerSampler(root, () -> cpu, clock);
+    meter = new EnergyMeter(sampler, new SystemSettings(database.engine().settings()));
   }
 
   @AfterEach
@@ -53,7 +55,7 @@ class EnergyMeterTest {
   private void sampleAfterAMinute() {
     clock.now = clock.now.plus(Duration.ofMinutes(1));
     cpu = cpu.plusSeconds(30);
-    meter.sample();
+    sampler.sample();
   }
 
   @Test
@@ -62,7 +64,7 @@ class EnergyMeterTest {
     zone("0:0", "core", 0);
     zone("0:1", "dram", 100);
     busy(1_000);
-    meter.sample();
+    sampler.sample();
     zone("0", "package-0", 200);
     zone("0:0", "core", 900);
     zone("0:1", "dram", 340);
@@ -80,7 +82,7 @@ class EnergyMeterTest {
 
   @Test
   void withoutCountersThatRunPowerIsEstimatedFromCpuTime() throws IOException {
-    meter.sample();
+    sampler.sample();
     assertTrue(Double.isNaN(meter.processWatts()));
     zone("0", "package-0", 5);
     for (int minute = 1; minute <= 2; minute++) {

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.runtime.schedule.Activity;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -52,9 +53,18 @@ public final class EmbeddingBacklog implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Has a thread of its own work on it from now on. */
-  public void start() {
-    scheduler.repeat("embeddings", PAUSE_MILLIS, this::run);
+  /** Starts the background task, which backs off in an idle database without such columns. */
+  public void start(Activity activity) {
+    scheduler.poll(
+        "embeddings",
+        PAUSE_MILLIS,
+        activity,
+        () -> {
+          run();
+          if (!fills.isEmpty()) {
+            activity.touch(); // Retries become due with time.
+          }
+        });
   }
 
   private void countFailure() {
@@ -107,7 +117,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
     return fills.values().stream().map(ColumnFill::status).toList();
   }
 
-  /** Ends the thread; what still waits is filled after the next opening. */
+  /** Stops the task; what still waits is filled after the next opening. */
   @Override
   public void close() {
     scheduler.closeNow();
