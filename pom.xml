@@ -52,7 +52,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <jgrapht.version>1.5.2</jgrapht.version>
-    <jvector.version>4.0.0-rc.5</jvector.version>
+    <jvector.version>4.0.2</jvector.version>
     <kuzu.version>0.11.2</kuzu.version>
     <lucene.version>10.3.1</lucene.version>
     <h2.version>2.5.252</h2.version>

@@ -10,6 +10,10 @@
   <name>PhenixDB benchmarks</name>
   <properties>
     <phenix.test.jit>${phenix.test.jit.computing}</phenix.test.jit>
+    <!-- Peers are measured in their current versions, whichever the other modules use. -->
+    <h2.version>2.6.260</h2.version>
+    <lucene.version>10.6.1</lucene.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId></dependency>
