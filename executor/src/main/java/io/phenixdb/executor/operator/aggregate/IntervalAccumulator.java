@@ -7,17 +7,18 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Interval;
-import java.util.Arrays;
 
 /** SUM and AVG of INTERVAL, field by field. */
 final class IntervalAccumulator implements DecomposableAccumulator {
-  private static final int BYTES_PER_GROUP = 48;
+  private static final int BYTES_PER_GROUP = 2 * Long.BYTES + 2 * Integer.BYTES;
 
   private final int argument;
   private final DataType type;
   private final boolean average;
   private long[] counts = new long[16];
-  private Interval[] sums = {};
+  private int[] months = new int[16];
+  private int[] days = new int[16];
+  private long[] micros = new long[16];
 
   IntervalAccumulator(int argument, DataType type, boolean average) {
     this.argument = argument;
@@ -28,11 +29,20 @@ final class IntervalAccumulator implements DecomposableAccumulator {
   @Override
   public void ensure(int groups) {
     counts = Growth.to(counts, groups);
-    int known = sums.length;
-    if (known < counts.length) {
-      sums = Arrays.copyOf(sums, counts.length);
-      Arrays.fill(sums, known, sums.length, Interval.ZERO);
-    }
+    months = Growth.to(months, groups);
+    days = Growth.to(days, groups);
+    micros = Growth.to(micros, groups);
+  }
+
+  private Interval sum(int group) {
+    return new Interval(months[group], days[group], micros[group]);
+  }
+
+  private void addToSum(int group, Interval value) {
+    Interval sum = sum(group).plus(value);
+    months[group] = sum.months();
+    days[group] = sum.days();
+    micros[group] = sum.micros();
   }
 
   @Override
@@ -41,7 +51,7 @@ final class IntervalAccumulator implements DecomposableAccumulator {
     for (int row = 0; row < input.size(); row++) {
       if (!column.isNull(row)) {
         counts[groups[row]]++;
-        sums[groups[row]] = sums[groups[row]].plus(IntervalCodec.get(column, row));
+        addToSum(groups[row], IntervalCodec.get(column, row));
       }
     }
   }
@@ -51,7 +61,7 @@ final class IntervalAccumulator implements DecomposableAccumulator {
     IntervalAccumulator from = (IntervalAccumulator) other;
     for (int i = 0; i < count; i++) {
       counts[groups[i]] += from.counts[sources[i]];
-      sums[groups[i]] = sums[groups[i]].plus(from.sums[sources[i]]);
+      addToSum(groups[i], from.sum(sources[i]));
     }
   }
 
@@ -64,9 +74,7 @@ final class IntervalAccumulator implements DecomposableAccumulator {
       } else {
         IntervalCodec.append(
             out,
-            average
-                ? IntervalArithmetic.divided(sums[group], (double) counts[group])
-                : sums[group]);
+            average ? IntervalArithmetic.divided(sum(group), (double) counts[group]) : sum(group));
       }
     }
     return out.build();

@@ -10,19 +10,16 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Arrays;
 
 /** SUM, AVG, variance and standard deviation with a result of type NUMERIC, from exact sums. */
 final class NumericAccumulator implements AverageMerger.Averaging {
-  private static final int BYTES_PER_GROUP = 128;
-
   private final AggregateFunction function;
   private final int argument;
   private final DataType type;
   private final boolean needsSquares;
+  private final NumericSums sums = new NumericSums();
+  private final NumericSums squares = new NumericSums();
   private long[] counts = new long[16];
-  private Number[] sums = {};
-  private Number[] squares = {};
 
   NumericAccumulator(AggregateFunction function, int argument, DataType type) {
     this.function = function;
@@ -42,12 +39,9 @@ final class NumericAccumulator implements AverageMerger.Averaging {
   @Override
   public void ensure(int groups) {
     counts = Growth.to(counts, groups);
-    int known = sums.length;
-    if (known < counts.length) {
-      sums = Arrays.copyOf(sums, counts.length);
-      squares = Arrays.copyOf(squares, counts.length);
-      Arrays.fill(sums, known, sums.length, BigDecimal.ZERO);
-      Arrays.fill(squares, known, squares.length, BigDecimal.ZERO);
+    sums.ensure(counts.length);
+    if (needsSquares) {
+      squares.ensure(counts.length);
     }
   }
 
@@ -57,16 +51,12 @@ final class NumericAccumulator implements AverageMerger.Averaging {
     for (int row = 0; row < input.size(); row++) {
       if (!column.isNull(row)) {
         Number value = NumericCodec.get(column, row);
-        add(groups[row], 1, value, needsSquares ? square(value) : value);
+        counts[groups[row]]++;
+        sums.add(groups[row], value);
+        if (needsSquares) {
+          squares.add(groups[row], square(value));
+        }
       }
-    }
-  }
-
-  private void add(int group, long count, Number sum, Number sumOfSquares) {
-    counts[group] += count;
-    sums[group] = NumericArithmetic.add(sums[group], sum);
-    if (needsSquares) {
-      squares[group] = NumericArithmetic.add(squares[group], sumOfSquares);
     }
   }
 
@@ -79,7 +69,11 @@ final class NumericAccumulator implements AverageMerger.Averaging {
   public void merge(Accumulator other, int[] sources, int[] groups, int count) {
     NumericAccumulator from = (NumericAccumulator) other;
     for (int i = 0; i < count; i++) {
-      add(groups[i], from.counts[sources[i]], from.sums[sources[i]], from.squares[sources[i]]);
+      counts[groups[i]] += from.counts[sources[i]];
+      sums.add(groups[i], from.sums.get(sources[i]));
+      if (needsSquares) {
+        squares.add(groups[i], from.squares.get(sources[i]));
+      }
     }
   }
 
@@ -95,8 +89,9 @@ final class NumericAccumulator implements AverageMerger.Averaging {
         NumericCodec.append(
             out,
             switch (function) {
-              case SUM -> sums[group];
-              case AVG -> NumericArithmetic.divide(sums[group], BigDecimal.valueOf(counts[group]));
+              case SUM -> sums.get(group);
+              case AVG ->
+                  NumericArithmetic.divide(sums.get(group), BigDecimal.valueOf(counts[group]));
               default -> spread(group, sample);
             });
       }
@@ -112,7 +107,8 @@ final class NumericAccumulator implements AverageMerger.Averaging {
   }
 
   private Number spread(int group, boolean sample) {
-    if (!(sums[group] instanceof BigDecimal sum && squares[group] instanceof BigDecimal square)) {
+    if (!(sums.get(group) instanceof BigDecimal sum
+        && squares.get(group) instanceof BigDecimal square)) {
       return Double.NaN;
     }
     BigDecimal count = BigDecimal.valueOf(counts[group]);
@@ -130,6 +126,6 @@ final class NumericAccumulator implements AverageMerger.Averaging {
 
   @Override
   public long sizeBytes() {
-    return (long) counts.length * BYTES_PER_GROUP;
+    return (long) counts.length * Long.BYTES + sums.sizeBytes() + squares.sizeBytes();
   }
 }
