@@ -29,12 +29,14 @@
     <module>packaging/api</module>
     <module>benchmarks</module>
     <module>torture</module>
+    <module>tools</module>
   </modules>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
 
     <!-- The last release of Arrow Java on protobuf 3, which Avatica needs. -->
     <arrow.version>18.2.0</arrow.version>
@@ -51,6 +53,7 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jgrapht.version>1.5.2</jgrapht.version>
     <jvector.version>4.0.2</jvector.version>
     <kuzu.version>0.11.2</kuzu.version>
@@ -98,9 +101,12 @@
     <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
     <!-- Error Prone's warnings fail no build and take most of its time; -Dphenix.lint.warnings= shows them. -->
     <phenix.lint.warnings>-XepDisableAllWarnings</phenix.lint.warnings>
-    <!-- Tags of the tests that run and of those that do not; -Dphenix.tests=quick or long sets them. -->
-    <phenix.test.included></phenix.test.included>
-    <phenix.test.excluded></phenix.test.excluded>
+    <!-- A test that hangs fails, with the stacks of all threads in its output. -->
+    <phenix.test.timeout>-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</phenix.test.timeout>
+    <!-- Whether a module's tests are long without the tag, and its own JVM flags and compiler options. -->
+    <phenix.test.all.long>false</phenix.test.all.long>
+    <phenix.test.module.flags></phenix.test.module.flags>
+    <phenix.module.options></phenix.module.options>
     <!--
       Most test JVMs end before the optimizing compiler pays off, so a second JVM takes its core.
       Without that compiler the code cache has 48 MB, and a long run would flush it again and again.
@@ -108,10 +114,11 @@
     <phenix.test.jit.simple>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</phenix.test.jit.simple>
     <!-- As in the launcher: less inlining halves the work of the optimizing compiler. -->
     <phenix.test.jit.optimizing>-XX:InlineSmallCode=700 -XX:FreqInlineSize=120 -XX:CompileCommand=quiet -XX:CompileCommand=inline,io.phenixdb.storage.kernel.Simd*::*</phenix.test.jit.optimizing>
-    <phenix.test.jit>${phenix.test.jit.simple}</phenix.test.jit>
-    <!-- For modules whose long tests compute much, or have to run the SIMD kernels. -->
-    <phenix.test.jit.computing>${phenix.test.jit.optimizing}</phenix.test.jit.computing>
+    <phenix.test.jit.quick>${phenix.test.jit.simple}</phenix.test.jit.quick>
+    <!-- Modules whose long tests compute much, or run the SIMD kernels, choose the optimizing one. -->
+    <phenix.test.jit.long>${phenix.test.jit.simple}</phenix.test.jit.long>
     <phenix.test.pages></phenix.test.pages>
+    <phenix.test.flags>${phenix.test.jvmflags} ${phenix.test.timeout} ${phenix.test.pages} ${phenix.test.module.flags}</phenix.test.flags>
   </properties>
 
   <dependencyManagement>
@@ -219,6 +226,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -294,19 +302,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${phenix.test.jvmflags} ${phenix.test.jit} ${phenix.test.pages}</argLine>
-            <groups>${phenix.test.included}</groups>
-            <excludedGroups>${phenix.test.excluded}</excludedGroups>
+            <!-- For mvn test and IDEs. ./phenix test has a runner of its own, in tools. -->
+            <argLine>${phenix.test.flags} ${phenix.test.jit.long}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- A test that hangs fails with the stacks of all threads in its output; one that ignores its interrupt is ended. -->
-            <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
-            <properties>
-              <configurationParameters>
-                junit.jupiter.execution.timeout.default = 10 m
-                junit.jupiter.execution.timeout.threaddump.enabled = true
-              </configurationParameters>
-            </properties>
           </configuration>
         </plugin>
       </plugins>
@@ -347,23 +346,7 @@
       <activation><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
       <properties><phenix.test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</phenix.test.pages></properties>
     </profile>
-    <!-- ./phenix test -->
-    <profile>
-      <id>quick-tests</id>
-      <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
-      <properties>
-        <phenix.test.excluded>long</phenix.test.excluded>
-        <phenix.test.jit.computing>${phenix.test.jit.simple}</phenix.test.jit.computing>
-        <forkCount>2</forkCount>
-      </properties>
-    </profile>
-    <!-- The long tests. Many of them wait for timers and other processes, so two JVMs share a module. -->
-    <profile>
-      <id>long-tests</id>
-      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
-      <properties><phenix.test.included>long</phenix.test.included><forkCount>2</forkCount></properties>
-    </profile>
-    <!-- The launcher has just checked and compiled all sources. -->
+    <!-- The launcher has compiled the sources already, or leaves that to the module tools. -->
     <profile>
       <id>compiled</id>
       <activation><property><name>phenix.compiled</name></property></activation>
@@ -377,24 +360,39 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./phenix test MODULE...: the modules that these need are built, but not tested. -->
+    <!-- Describes each module to ./phenix try and ./phenix test: see io.phenixdb.tools.project.Project. -->
     <profile>
-      <id>some-modules</id>
-      <activation><property><name>phenix.test.modules</name></property></activation>
+      <id>describe</id>
+      <activation><property><name>phenix.describe</name></property></activation>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>skip-other-modules</id>
-                <goals><goal>regex-property</goal></goals>
+                <id>describe</id>
+                <phase>compile</phase>
+                <goals><goal>run</goal></goals>
                 <configuration>
-                  <name>skipTests</name>
-                  <value>${project.basedir}</value>
-                  <regex>^(?!.*/(${phenix.test.modules})$).*</regex>
-                  <replacement>true</replacement>
-                  <failIfNoMatch>false</failIfNoMatch>
+                  <target>
+                    <pathconvert property="main.classpath" refid="maven.compile.classpath"/>
+                    <pathconvert property="test.classpath" refid="maven.test.classpath"/>
+                    <echo file="${phenix.describe}/${project.artifactId}.txt" encoding="UTF-8">
+                      folder=${project.basedir}
+                      main.sources=${project.build.sourceDirectory}${path.separator}${project.build.directory}/generated-sources/javacc
+                      main.resources=${project.build.resources[0].directory}
+                      main.resources.filtered=${project.build.resources[0].filtering}
+                      main.classpath=${main.classpath}
+                      main.options=--release ${maven.compiler.release} ${phenix.module.options}
+                      test.sources=${project.build.testSourceDirectory}
+                      test.resources=${project.build.testResources[0].directory}
+                      test.classpath=${test.classpath}
+                      test.options=--release ${maven.compiler.testRelease} ${phenix.module.options}
+                      test.all.long=${phenix.test.all.long}
+                      quick.flags=${phenix.test.flags} ${phenix.test.jit.quick}
+                      long.flags=${phenix.test.flags} ${phenix.test.jit.long}
+                    </echo>
+                  </target>
                 </configuration>
               </execution>
             </executions>

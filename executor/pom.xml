@@ -9,7 +9,7 @@
   <artifactId>phenix-executor</artifactId>
   <name>PhenixDB executor</name>
   <properties>
-    <phenix.test.jit>${phenix.test.jit.computing}</phenix.test.jit>
+    <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

@@ -33,7 +33,8 @@
   <properties>
     <!-- The libraries run in users' JVMs with the thin driver; their tests start databases. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- Every test here starts a framework, a model or an object store. -->
+    <phenix.test.all.long>true</phenix.test.all.long>
 
     <db-scheduler.version>16.7.1</db-scheduler.version>
     <flyway.version>13.13.0</flyway.version>
@@ -68,19 +69,4 @@
       <dependency><groupId>org.springframework.ai</groupId><artifactId>spring-ai-vector-store</artifactId><version>${spring-ai.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
-
-  <!-- Every test here starts a framework, a model or an object store, so all are long tests. -->
-  <profiles>
-    <profile>
-      <id>quick-tests</id>
-      <activation><property><name>phenix.tests</name><value>quick</value></property></activation>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-    <profile>
-      <id>long-tests</id>
-      <activation><property><name>phenix.tests</name><value>long</value></property></activation>
-      <!-- These modules run side by side, and a second JVM would start the framework again. -->
-      <properties><phenix.test.included></phenix.test.included><forkCount>1</forkCount></properties>
-    </profile>
-  </profiles>
 </project>

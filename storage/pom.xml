@@ -9,10 +9,10 @@
   <artifactId>phenix-storage</artifactId>
   <name>PhenixDB storage</name>
   <properties>
-    <!-- Its tests keep one core busy and share no ports or folders: two JVMs run them. -->
-    <forkCount>2</forkCount>
+    <phenix.module.options>--add-modules=jdk.incubator.vector</phenix.module.options>
     <!-- The Vector API needs the optimizing compiler. -->
-    <phenix.test.jit>${phenix.test.jit.optimizing}</phenix.test.jit>
+    <phenix.test.jit.quick>${phenix.test.jit.optimizing}</phenix.test.jit.quick>
+    <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>
     <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId></dependency>
@@ -35,13 +35,13 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <compilerArgs combine.children="append"><arg>--add-modules=jdk.incubator.vector</arg></compilerArgs>
+              <compilerArgs combine.children="append"><arg>${phenix.module.options}</arg></compilerArgs>
             </configuration>
           </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <compilerArgs combine.children="append"><arg>--add-modules=jdk.incubator.vector</arg></compilerArgs>
+              <compilerArgs combine.children="append"><arg>${phenix.module.options}</arg></compilerArgs>
             </configuration>
           </execution>
         </executions>

@@ -9,7 +9,7 @@
   <artifactId>phenix-torture</artifactId>
   <name>PhenixDB fault laboratory</name>
   <properties>
-    <phenix.test.jit>${phenix.test.jit.computing}</phenix.test.jit>
+    <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId></dependency>

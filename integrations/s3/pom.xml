@@ -11,8 +11,6 @@
   <description>Tiers and backups in stores that speak S3's protocol; beside the embedded database on the class path.</description>
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Its tests start no framework, and wait for timeouts. -->
-    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <!-- Whoever uses this has the database already, in one jar or another. -->

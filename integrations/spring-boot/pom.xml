@@ -9,6 +9,11 @@
   <artifactId>phenix-spring-boot</artifactId>
   <name>PhenixDB for Spring Boot</name>
 
+  <properties>
+    <!-- The test databases bring a logger of their own. -->
+    <phenix.test.module.flags>-Dorg.springframework.boot.logging.LoggingSystem=none</phenix.test.module.flags>
+  </properties>
+
   <dependencies>
     <!-- Spring Boot itself is the application's. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring.version}</version><scope>provided</scope></dependency>
@@ -23,16 +28,4 @@
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-provider-jdbc-template</artifactId><version>${shedlock.version}</version><scope>test</scope></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.1.0</version><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The test databases bring a logger of their own. -->
-          <systemPropertyVariables><org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem></systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

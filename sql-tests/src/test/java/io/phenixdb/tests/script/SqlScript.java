@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 record SqlScript(
     String name, List<Block> blocks, Set<Integer> unshardedLines, Set<Integer> standaloneLines) {
   private static final String UNSHARDED = "# Unsharded:";
-  private static final String POSTGRES = "==== PostgreSQL port:";
+  static final String POSTGRES = "==== PostgreSQL port:";
   private static final String STANDALONE = "# Standalone:";
 
   SqlScript {

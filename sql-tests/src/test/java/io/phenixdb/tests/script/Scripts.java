@@ -16,85 +16,37 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.function.Executable;
+import org.opentest4j.AssertionFailedError;
 
-class SqlScriptTest {
-  private static final Set<String> QUICK_ON_POSTGRES =
-      Set.of(
-          "constraint-kinds.sqltest",
-          "disabled-triggers.sqltest",
-          "schema-usage.sqltest",
-          "vector-filters.sqltest");
+/**
+ * Runs the SQL scripts as tests. Stateless.
+ *
+ * <p>{@code -Dphenix.script} selects scripts by the beginnings of their names. With {@code
+ * -Dphenix.script.update=FOLDER}, actual results replace the expected ones in the scripts there.
+ */
+final class Scripts {
+  /** A block that did not do what it expects. */
+  record Difference(Block block, Outcome outcome, AssertionFailedError failure) {}
 
-  @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsEmbedded() throws Exception {
-    return tests(Way.EMBEDDED);
-  }
+  private Scripts() {}
 
-  @Tag("long")
-  @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsRemote() throws Exception {
-    return tests(Way.REMOTE);
-  }
-
-  @TestFactory
-  Stream<DynamicTest> someScriptsHaveTheirResultsOnThePostgresPort() throws Exception {
-    return tests(Way.POSTGRES).filter(test -> QUICK_ON_POSTGRES.contains(test.getDisplayName()));
-  }
-
-  @Tag("long")
-  @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsOnThePostgresPort() throws Exception {
-    return tests(Way.POSTGRES);
-  }
-
-  @Tag("long")
-  @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsOnFourShards() throws Exception {
-    return tests(Way.SHARDED);
-  }
-
-  /** Each script needs a new cluster, so all of them run only with {@code -Dphenix.test.scale}. */
-  @Tag("long")
-  @TestFactory
-  Stream<DynamicTest> scriptsHaveTheirResultsOnTheShardsOfACluster() throws Exception {
-    Set<String> some =
-        Set.of(
-            "constraint-kinds",
-            "ordered-indexes",
-            "referential-actions",
-            "row-security-search",
-            "text-variants",
-            "valid-time",
-            "vector-filters");
-    boolean all =
-        Integer.getInteger("phenix.test.scale", 1) > 1
-            || System.getProperty("phenix.script") != null;
-    return tests(Way.CLUSTER)
-        .filter(test -> all || some.contains(test.getDisplayName().replace(".sqltest", "")));
-  }
-
-  private static Stream<DynamicTest> tests(Way way) throws Exception {
+  /** A test for each selected script that can run in this way, named as its file. */
+  static Stream<DynamicTest> tests(Way way) throws IOException, URISyntaxException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path file : scripts()) {
+    for (Path file : files()) {
       SqlScript script = SqlScript.parse(file.getFileName().toString(), Files.readString(file));
       assertFalse(script.blocks().isEmpty(), script.name());
       if (!way.hasShards() || script.runsOnShards()) {
-        tests.add(DynamicTest.dynamicTest(script.name(), () -> run(script, way)));
+        tests.add(DynamicTest.dynamicTest(script.name(), () -> test(script, way)));
       }
     }
     return tests.stream();
   }
 
-  /** All scripts, or those whose names begin as {@code -Dphenix.script} says. */
-  private static List<Path> scripts() throws IOException, URISyntaxException {
-    Path folder =
-        Path.of(Objects.requireNonNull(SqlScriptTest.class.getResource("/scripts")).toURI());
+  private static List<Path> files() throws IOException, URISyntaxException {
+    Path folder = Path.of(Objects.requireNonNull(Scripts.class.getResource("/scripts")).toURI());
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(path -> path.toString().endsWith(".sqltest"))
@@ -106,10 +58,32 @@ class SqlScriptTest {
     }
   }
 
-  private static void run(SqlScript script, Way way) throws Exception {
+  private static void test(SqlScript script, Way way) throws Exception {
+    List<Difference> differences = run(script, way);
+    String folder = System.getProperty("phenix.script.update");
+    if (folder != null && !differences.isEmpty() && (way == Way.EMBEDDED || way == Way.POSTGRES)) {
+      Path file = Path.of(folder, script.name());
+      ScriptUpdate update = new ScriptUpdate(Files.readString(file), way == Way.POSTGRES);
+      for (Difference difference : List.copyOf(differences).reversed()) {
+        if (update.replace(difference.block(), difference.outcome())) {
+          differences.remove(difference);
+        }
+      }
+      Files.writeString(file, update.text());
+    }
+    assertAll(
+        differences.stream()
+            .map(difference ->
+                () -> {
+                  throw difference.failure();
+                }));
+  }
+
+  /** Runs a script on a new database, and returns its differences in the order of the blocks. */
+  static List<Difference> run(SqlScript script, Way way) throws Exception {
+    List<Difference> differences = new ArrayList<>();
     try (Databases database = Databases.open(way, script.name());
         Connection connection = database.connect()) {
-      List<Executable> checks = new ArrayList<>();
       for (Block written : script.blocks()) {
         Block block =
             way == Way.POSTGRES ? Objects.requireNonNullElse(written.postgres(), written) : written;
@@ -120,15 +94,18 @@ class SqlScriptTest {
             way == Way.POSTGRES
                 ? PostgresOutcomes.run(connection, block)
                 : Outcomes.run(connection, block.sql());
-
-        if (!way.hasShards()) {
-          checks.add(() -> check(script, block, outcome));
-        } else if (!script.unshardedLines().contains(block.line())) {
-          checks.add(() -> check(script, block.inAnyOrder(), outcome));
+        try {
+          if (!way.hasShards()) {
+            check(script, block, outcome);
+          } else if (!script.unshardedLines().contains(block.line())) {
+            check(script, block.inAnyOrder(), outcome);
+          }
+        } catch (AssertionFailedError failure) {
+          differences.add(new Difference(block, outcome, failure));
         }
       }
-      assertAll(checks);
     }
+    return differences;
   }
 
   private static void check(SqlScript script, Block block, Outcome outcome) {
