@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering.topn;
 
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -36,7 +37,7 @@ record Lineage(int input, RexNode value) {
       case Filter _ -> new Lineage(0, value);
       case OptimizerBarrier barrier when !barrier.isMaterialized() -> new Lineage(0, value);
       case Sort sort when sort.fetch == null && sort.offset == null -> new Lineage(0, value);
-      case Project project when !project.containsOver() ->
+      case Project project when LimitPushdown.passes(project) ->
           new Lineage(0, RelOptUtil.pushPastProject(value, project));
       case Correlate _, PerRowJoin _ -> ofSide(rel, 0, value);
       case Join join when !(join instanceof AsofJoin) -> ofJoin(join, value);

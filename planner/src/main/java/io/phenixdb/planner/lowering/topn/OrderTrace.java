@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering.topn;
 
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
@@ -80,7 +81,7 @@ final class OrderTrace {
       return AccessPath.of(rel) != null
           ? rel
           : rel instanceof Project project
-                  && !project.containsOver()
+                  && LimitPushdown.passes(project)
                   && AccessPath.of(project.getInput()) != null
               ? project.getInput()
               : null;

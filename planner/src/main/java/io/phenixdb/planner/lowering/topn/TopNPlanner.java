@@ -4,6 +4,7 @@ import static io.phenixdb.planner.lowering.topn.RoundPlanner.order;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.lowering.RelLowering;
@@ -138,7 +139,7 @@ public final class TopNPlanner {
    */
   private @Nullable PhysicalPlan inAnyOrder(Sort limit) {
     RelNode rows =
-        limit.getInput() instanceof Project top && !top.containsOver()
+        limit.getInput() instanceof Project top && LimitPushdown.passes(top)
             ? top.getInput()
             : limit.getInput();
     // The rows of a sorted subquery keep their order.

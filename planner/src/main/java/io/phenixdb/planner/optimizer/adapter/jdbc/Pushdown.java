@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.jdbc;
 
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -147,6 +148,7 @@ public final class Pushdown {
       return remote(select, rel, needed, ordering);
     }
     return rel instanceof Project project
+            && LimitPushdown.passes(project)
             && sorted(project.getInput(), read(project, needed), ordering) instanceof RelNode input
         ? Plans.replaced(project, List.of(input))
         : null;

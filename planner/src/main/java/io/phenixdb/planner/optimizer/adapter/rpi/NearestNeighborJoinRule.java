@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
@@ -45,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  *           Scan(t)
  * </pre>
  *
- * <p>Fires for INNER and LEFT correlations without an offset; for LEFT only where each column of
- * the right side is a column of the table or a distance from one, which are NULL where there is no
- * neighbour. Each input row gets its neighbours nearest first.
+ * <p>Fires for INNER and LEFT correlations without an offset or window functions; for LEFT only
+ * where each column of the right side is a column of the table or a distance from one, which are
+ * NULL where there is no neighbour. Each input row gets its neighbours nearest first.
  */
 public final class NearestNeighborJoinRule extends RelOptRule {
   private final PlanningContext context;
@@ -76,7 +77,9 @@ public final class NearestNeighborJoinRule extends RelOptRule {
     RelNode right = correlate.getRight().stripped();
     Project outer = null;
     if (right instanceof Project project) {
-      if (project.getProjects().stream().anyMatch(RexUtil::containsCorrelation)) {
+      // Above the join, a window would span the neighbours of all input rows.
+      if (project.containsOver()
+          || project.getProjects().stream().anyMatch(RexUtil::containsCorrelation)) {
         return;
       }
       outer = project;
@@ -86,6 +89,7 @@ public final class NearestNeighborJoinRule extends RelOptRule {
       return;
     }
     if (!(sort.getInput().stripped() instanceof Project inner)
+        || !LimitPushdown.passes(inner)
         || sort.getCollation().getFieldCollations().size() != 1) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
@@ -37,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Where the scan is joined (INNER) with another input of few rows, that input takes the place of
  * the one row: the nearest {@code k} of the cross product are among the nearest {@code k} of each
- * of its rows, and the sort stays. It does not fire for a descending order, several sort keys, or
- * without a limit.
+ * of its rows, and the sort stays. It does not fire for a descending order, several sort keys,
+ * window functions, or without a limit.
  */
 public final class VectorTopKRule extends RelOptRule {
   /** Input rows above which a search for each of them is not considered. */
@@ -63,7 +64,7 @@ public final class VectorTopKRule extends RelOptRule {
     RelNode source = call.rel(2);
     RexNode key = sortKey(sort, project);
     DistanceExpression distance = key == null ? null : DistanceExpression.of(key);
-    if (key == null || distance == null || sort.fetch == null) {
+    if (key == null || distance == null || sort.fetch == null || !LimitPushdown.passes(project)) {
       return;
     }
     RelNode search = search(source, key, distance, sort);

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
@@ -20,7 +21,8 @@ import org.apache.calcite.rex.RexNode;
  *       Scan(t)
  * </pre>
  *
- * <p>It does not fire for an ascending order, several sort keys, or without a limit.
+ * <p>It does not fire for an ascending order, several sort keys, window functions, or without a
+ * limit.
  */
 public final class TextTopKRule extends RelOptRule {
   private final PlanningContext context;
@@ -37,7 +39,10 @@ public final class TextTopKRule extends RelOptRule {
     Sort sort = call.rel(0);
     Project project = call.rel(1);
     List<RelFieldCollation> keys = sort.getCollation().getFieldCollations();
-    if (sort.fetch == null || keys.size() != 1 || !keys.getFirst().getDirection().isDescending()) {
+    if (sort.fetch == null
+        || !LimitPushdown.passes(project)
+        || keys.size() != 1
+        || !keys.getFirst().getDirection().isDescending()) {
       return;
     }
     RexNode score = project.getProjects().get(keys.getFirst().getFieldIndex());
