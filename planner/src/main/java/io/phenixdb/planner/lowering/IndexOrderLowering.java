@@ -1,11 +1,13 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The order passes through projections, filters, and joins that look their right side up. Where
- * an index has only the leading sort keys, the sort stays and gets few rows.
+ * an index has only the leading sort keys, the sort stays and gets few rows. The keys after a
+ * unique key need no sort, unless they are of a join that finds several matches for a row.
  */
 final class IndexOrderLowering {
 
@@ -47,6 +50,9 @@ final class IndexOrderLowering {
 
   /** A limit has the incremental top-N for an order on the right side. FOR UPDATE has only this. */
   private boolean turnsJoins;
+
+  /** Whether a later sort key may depend on the right side of a join. */
+  private boolean sortsByMatches;
 
   private IndexOrderLowering(RelLowering lowering) {
     this.lowering = lowering;
@@ -60,7 +66,7 @@ final class IndexOrderLowering {
     if (input == null) {
       return null;
     }
-    if (Objects.requireNonNull(Objects.requireNonNull(ordering.scan).order()).withTies()) {
+    if (ordering.leavesTies()) {
       return new PhysicalPlan.Sort(
           input,
           wanted.keys(),
@@ -124,19 +130,39 @@ final class IndexOrderLowering {
     if (wanted.offset() instanceof Expression.Constant(Long offset, DataType _)) {
       wantedRows += offset;
     }
+    PhysicalPlan plan = inOrder(rel, wanted);
+    // Only the lowered joins tell whether they look up a unique key.
+    return plan != null && sortsByMatches && !leavesTies() && repeatsRows(plan)
+        ? inOrder(rel, wanted.ofRepeatedRows())
+        : plan;
+  }
+
+  private @Nullable PhysicalPlan inOrder(RelNode rel, WantedOrder wanted) {
     RelNode ordered = ordered(rel, wanted);
     PhysicalPlan plan = ordered == null ? null : lowering.lower(ordered);
     return plan != null && keepsOrder(plan) ? plan : null;
+  }
+
+  private boolean leavesTies() {
+    return Objects.requireNonNull(Objects.requireNonNull(scan).order()).withTies();
+  }
+
+  /** Whether a plan that keeps the order of the scan may return one of its rows several times. */
+  private static boolean repeatsRows(PhysicalPlan plan) {
+    return (plan instanceof PhysicalPlan.KeyLookupJoin join
+            && join.index() != null
+            && (join.kind() == JoinKind.INNER || join.kind() == JoinKind.LEFT))
+        || (plan instanceof PhysicalPlan.Unary unary && repeatsRows(unary.input()));
   }
 
   /** The relation with an ordered scan at the bottom of its left side, or null. */
   private @Nullable RelNode ordered(RelNode rel, WantedOrder wanted) {
     return switch (rel) {
       case SegmentScan table -> scanned(table, table.lowerInOrder(lowering, wanted), wanted);
-      case Project project when !project.containsOver() -> projected(project, wanted);
+      case Project project when LimitPushdown.passes(project) -> projected(project, wanted);
       case Filter filter -> withInput(filter, wanted.withoutLimit());
       case Join join when !(join instanceof AsofJoin) && isOfLeft(join, wanted) ->
-          withInput(join, join.getJoinType() == JoinRelType.LEFT ? wanted : wanted.withoutLimit());
+          joined(join, wanted);
       case Join join
           when turnsJoins
               && join.getJoinType() == JoinRelType.INNER
@@ -153,6 +179,12 @@ final class IndexOrderLowering {
     scan = (PhysicalPlan.IndexScan) (plan instanceof PhysicalPlan.Project up ? up.input() : plan);
     double rows = plan.notes().estimatedRows();
     return new LoweredRel(rel, plan, wanted.stopsEarly() ? Math.min(rows, wantedRows) : rows);
+  }
+
+  private @Nullable RelNode joined(Join join, WantedOrder wanted) {
+    int width = join.getLeft().getRowType().getFieldCount();
+    sortsByMatches |= wanted.keys().stream().anyMatch(key -> key.column() >= width);
+    return withInput(join, join.getJoinType() == JoinRelType.LEFT ? wanted : wanted.withoutLimit());
   }
 
   private static boolean isOfLeft(Join join, WantedOrder wanted) {

@@ -103,7 +103,7 @@ final class AccessPathLowering {
       keys.add(new SortKey(column, key.descending(), key.nullsFirst()));
     }
     IndexChoice choice = indexChoice();
-    IndexChoice.Match match = choice.ordering(keys);
+    IndexChoice.Match match = choice.ordering(wanted.withKeys(keys));
     if (match == null || isStale() || lookup(index -> false) != null) {
       return null;
     }

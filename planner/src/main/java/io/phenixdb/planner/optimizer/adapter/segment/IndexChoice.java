@@ -167,11 +167,11 @@ final class IndexChoice {
   record Match(IndexAccess access, int position, List<SortKey> keys, boolean complete) {}
 
   /** The best index for sort keys over the table's columns, or null. */
-  @Nullable Match ordering(List<SortKey> keys) {
-    List<SortKey> varying = keys.stream().filter(key -> !isFixed(key.column())).toList();
+  @Nullable Match ordering(WantedOrder wanted) {
+    List<SortKey> varying = wanted.keys().stream().filter(key -> !isFixed(key.column())).toList();
     return indexes.stream()
         .filter(index -> !varying.isEmpty() && isOrdered(index))
-        .map(index -> match(access(index, filter), varying))
+        .map(index -> match(access(index, filter), varying, wanted.repeatsRows()))
         .filter(match -> !match.keys().isEmpty())
         .max(
             Comparator.comparing(Match::complete)
@@ -186,7 +186,7 @@ final class IndexChoice {
         && KeyConditions.fixes(new KeyConditions(table, List.of(column)).of(filter), 0);
   }
 
-  private Match match(IndexAccess access, List<SortKey> keys) {
+  private Match match(IndexAccess access, List<SortKey> keys, boolean repeatsRows) {
     List<Integer> columns = access.index().columns();
     int first = 0;
     int matched = 0;
@@ -205,7 +205,8 @@ final class IndexChoice {
       }
       first = matched++ == 0 ? position : first;
     }
-    boolean complete = matched == keys.size() || isUnique(columns.subList(0, position));
+    boolean complete =
+        matched == keys.size() || (!repeatsRows && isUnique(columns.subList(0, position)));
     return new Match(access, first, keys.subList(0, matched), complete);
   }
 
