@@ -7,7 +7,6 @@ import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.executor.value.hash.KeyIndex;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -109,21 +108,24 @@ final class ConflictRun {
     return rule.update() == null ? insertNew(rows) : upsert(rows, rule.update());
   }
 
+  /** Decides row by row: a row that is skipped does not conflict with later ones. */
   private long insertNew(Batch rows) {
-    boolean[] conflicting = new boolean[rows.size()];
+    boolean[] stored = new boolean[rows.size()];
+    List<Batch> keys = new ArrayList<>();
     for (int key = 0; key < table.keys().size(); key++) {
       if (rule.key() < 0 || rule.key() == key) {
+        keys.add(keyColumns(key, rows));
         long[] existing = lookup(key, rows);
-        boolean[] repeated = repeated(key, rows, conflicting);
-        for (int i = 0; i < conflicting.length; i++) {
-          conflicting[i] |= existing[i] != TableReader.NO_ROW || repeated[i];
+        for (int i = 0; i < stored.length; i++) {
+          stored[i] |= existing[i] != TableReader.NO_ROW;
         }
       }
     }
+    ClaimedKeys claimed = new ClaimedKeys(keys);
     int[] positions = new int[rows.size()];
     int count = 0;
-    for (int i = 0; i < conflicting.length; i++) {
-      if (!conflicting[i]) {
+    for (int i = 0; i < stored.length; i++) {
+      if (!stored[i] && claimed.claim(i)) {
         positions[count++] = i;
       }
     }
@@ -158,10 +160,8 @@ final class ConflictRun {
 
   private boolean seesDuplicate(Batch rows) {
     for (int key = 0; key < table.keys().size(); key++) {
-      for (boolean twin : repeated(key, rows, new boolean[rows.size()])) {
-        if (twin) {
-          return true;
-        }
+      if (ClaimedKeys.repeats(keyColumns(key, rows))) {
+        return true;
       }
       for (long rowId : lookup(key, rows)) {
         if (rowId != TableReader.NO_ROW) {
@@ -184,29 +184,6 @@ final class ConflictRun {
     return rowIds;
   }
 
-  /** Marks rows whose key an earlier row of the batch, that itself does not conflict, has. */
-  private boolean[] repeated(int key, Batch rows, boolean[] conflicting) {
-    Batch keys = keyColumns(key, rows);
-    List<DataType> types = new ArrayList<>();
-    ColumnVector[] columns = new ColumnVector[keys.width()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = keys.column(i);
-      types.add(columns[i].type());
-    }
-    KeyIndex index = KeyIndex.of(types, types.stream().map(type -> false).toList());
-    int[] ids = new int[rows.size()];
-    index.assign(columns, rows.size(), ids, true);
-    boolean[] taken = new boolean[index.size()];
-    boolean[] repeated = new boolean[rows.size()];
-    for (int i = 0; i < ids.length; i++) {
-      if (ids[i] >= 0) {
-        repeated[i] = taken[ids[i]];
-        taken[ids[i]] |= !conflicting[i];
-      }
-    }
-    return repeated;
-  }
-
   private long upsert(Batch rows, List<Evaluator> update) {
     if (rule.key() < 0) {
       throw new DatabaseException(
@@ -215,22 +192,18 @@ final class ConflictRun {
     }
     int size = rows.size();
     long[] existing = lookup(rule.key(), rows);
-    if (size > 1 && !fitInBatch(existing)) {
+    // A row that repeats a key must see what the earlier one has done, which may be nothing.
+    if (size > 1 && (repeatsStoredKey(rows, existing) || !fitInBatch(existing))) {
       return upsert(LimitOperator.range(rows, 0, size / 2), update)
           + upsert(LimitOperator.range(rows, size / 2, size - size / 2), update);
     }
-    boolean[] repeated = repeated(rule.key(), rows, new boolean[size]);
     int[] inserts = new int[size];
     int[] updates = new int[size];
     int insertCount = 0;
     int updateCount = 0;
     for (int i = 0; i < size; i++) {
-      if (repeated[i] || (existing[i] != TableReader.NO_ROW && written.contains(existing[i]))) {
-        throw new DatabaseException(
-            SqlState.CARDINALITY_VIOLATION,
-            "ON CONFLICT DO UPDATE would change a row of "
-                + table.name()
-                + " a second time; the statement proposes the same key twice");
+      if (existing[i] != TableReader.NO_ROW && written.contains(existing[i])) {
+        throw changedTwice();
       }
       if (existing[i] == TableReader.NO_ROW) {
         inserts[insertCount++] = i;
@@ -247,6 +220,33 @@ final class ConflictRun {
     }
     returnInOrder(output.inserted(fresh), inserts, insertCount, changed, updates);
     return insertCount + (long) changed.size();
+  }
+
+  /**
+   * Whether two rows have the key of the same stored row.
+   *
+   * @throws DatabaseException 21000 if two have the same new key
+   */
+  private boolean repeatsStoredKey(Batch rows, long[] existing) {
+    ClaimedKeys claimed = new ClaimedKeys(List.of(keyColumns(rule.key(), rows)));
+    boolean repeats = false;
+    for (int i = 0; i < existing.length; i++) {
+      if (!claimed.claim(i)) {
+        if (existing[i] == TableReader.NO_ROW) {
+          throw changedTwice();
+        }
+        repeats = true;
+      }
+    }
+    return repeats;
+  }
+
+  private DatabaseException changedTwice() {
+    return new DatabaseException(
+        SqlState.CARDINALITY_VIOLATION,
+        "ON CONFLICT DO UPDATE would change a row of "
+            + table.name()
+            + " a second time; the statement proposes the same key twice");
   }
 
   private boolean fitInBatch(long[] existing) {
