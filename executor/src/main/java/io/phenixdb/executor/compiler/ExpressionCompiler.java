@@ -14,6 +14,7 @@ import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.WorkingTableReads;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
@@ -89,9 +90,13 @@ public final class ExpressionCompiler {
       case Expression.InList list ->
           new InListEvaluator(parts.apply(list.operand()), members(list), list.negated());
       case Expression.ScalarSubquery subquery ->
-          new SubqueryEvaluators.Scalar(subqueries.apply(subquery.plan()), subquery.type());
+          new SubqueryEvaluators.Scalar(
+              subqueries.apply(subquery.plan()),
+              WorkingTableReads.of(subquery.plan()),
+              subquery.type());
       case Expression.ExistsSubquery subquery ->
-          new SubqueryEvaluators.Exists(subqueries.apply(subquery.plan()));
+          new SubqueryEvaluators.Exists(
+              subqueries.apply(subquery.plan()), WorkingTableReads.of(subquery.plan()));
       case Expression.NextValue next -> new SequenceEvaluator(next.sequenceId(), next.type());
     };
   }

@@ -19,12 +19,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Subqueries as evaluators. Uncorrelated ones run on first use, once a statement. */
+/**
+ * Subqueries as evaluators. Uncorrelated ones run on first use, once a statement, and again when
+ * one of their {@code workingTables} has been replaced, as in each turn of a recursive query.
+ */
 final class SubqueryEvaluators {
   private SubqueryEvaluators() {}
 
   /** The only value of a subquery; 21000 when it has more than one row. */
-  record Scalar(CompiledPlan plan, DataType type) implements Evaluator {
+  record Scalar(CompiledPlan plan, List<String> workingTables, DataType type) implements Evaluator {
     @Override
     public boolean constant() {
       return true;
@@ -36,7 +39,8 @@ final class SubqueryEvaluators {
         return Columns.nulls(type, 0);
       }
       ExecutionContext execution = (ExecutionContext) context;
-      return Columns.broadcast(execution.once(plan, () -> run(execution)), input.size());
+      return Columns.broadcast(
+          execution.once(plan, workingTables, () -> run(execution)), input.size());
     }
 
     private ColumnVector run(ExecutionContext context) {
@@ -99,7 +103,7 @@ final class SubqueryEvaluators {
   }
 
   /** Whether a subquery has a row. */
-  record Exists(CompiledPlan plan) implements Evaluator {
+  record Exists(CompiledPlan plan, List<String> workingTables) implements Evaluator {
     @Override
     public DataType type() {
       return DataType.BOOLEAN;
@@ -116,7 +120,8 @@ final class SubqueryEvaluators {
         return Columns.nulls(DataType.BOOLEAN, 0);
       }
       ExecutionContext execution = (ExecutionContext) context;
-      return Columns.broadcast(execution.once(plan, () -> run(execution)), input.size());
+      return Columns.broadcast(
+          execution.once(plan, workingTables, () -> run(execution)), input.size());
     }
 
     private ColumnVector run(ExecutionContext context) {

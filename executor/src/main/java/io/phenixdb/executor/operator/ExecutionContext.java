@@ -634,6 +634,17 @@ public final class ExecutionContext implements EvaluationContext {
     return onceValues().get(key, compute);
   }
 
+  /**
+   * A value that is computed on first use, and again when a working table has been replaced.
+   *
+   * @param tables the names of the working tables that the computation reads
+   */
+  public <T> T once(Object key, List<String> tables, Supplier<T> compute) {
+    return tables.isEmpty()
+        ? once(key, compute)
+        : onceValues().get(key, () -> tables.stream().map(workingTables::get).toList(), compute);
+  }
+
   private OnceValues onceValues() {
     OnceValues values = once;
     if (values == null) {

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,14 @@ final class OnceValues {
   private static final class Once {
     private @Nullable Object value;
 
-    synchronized Object get(Supplier<?> compute) {
+    private List<?> inputs = List.of();
+
+    synchronized Object get(Supplier<List<?>> current, Supplier<?> compute) {
       Object known = value;
-      if (known == null) {
+      if (known == null || !inputs.equals(current.get())) {
         known = compute.get();
         value = known;
+        inputs = current.get(); // The computation may have set some of them itself.
       }
       return known;
     }
@@ -30,12 +34,21 @@ final class OnceValues {
    *
    * @param key compared by identity
    */
-  @SuppressWarnings("unchecked")
   <T> T get(Object key, Supplier<T> compute) {
+    return get(key, List::of, compute);
+  }
+
+  /**
+   * The same for a value that can become outdated.
+   *
+   * @param inputs gives what the value is computed from; it is computed again when they differ
+   */
+  @SuppressWarnings("unchecked")
+  <T> T get(Object key, Supplier<List<?>> inputs, Supplier<T> compute) {
     Once once;
     synchronized (values) {
       once = values.computeIfAbsent(key, ignored -> new Once());
     }
-    return (T) once.get(compute);
+    return (T) once.get(inputs, compute);
   }
 }

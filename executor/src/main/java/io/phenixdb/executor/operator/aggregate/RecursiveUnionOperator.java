@@ -79,9 +79,11 @@ public record RecursiveUnionOperator(
       }
       closeRead();
       read = added;
-      context.setWorkingTable(name, added);
+      // A context of its own hides the working table, and forgets results of the last turn.
+      ExecutionContext turn = context.nested(context.rowGoal());
+      turn.setWorkingTable(name, added);
       added = newRows();
-      return step.open(context);
+      return step.open(turn);
     }
 
     private MaterializedRows newRows() {

@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.search.CandidateFilter;
 import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.executor.operator.search.SearchFilter;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.WorkingTableReads;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
@@ -37,6 +38,7 @@ public final class VectorSearchOperator implements Operator {
   private final SearchFilter filter;
   private final PhysicalPlan.VectorSearch nullVectors;
   private final SearchFilter nullFilter;
+  private final List<String> workingTables;
   private final int[] columns;
 
   /**
@@ -62,6 +64,7 @@ public final class VectorSearchOperator implements Operator {
     this.radius = radius;
     this.filter = filters.apply(plan);
     this.nullVectors = plan.ofNullVectors();
+    this.workingTables = WorkingTableReads.of(plan);
     this.nullFilter = filters.apply(nullVectors);
     this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
   }
@@ -75,7 +78,7 @@ public final class VectorSearchOperator implements Operator {
         new NullDistances(
             plan,
             candidates,
-            () -> context.once(nullVectors, () -> withoutVector(context)),
+            () -> context.once(nullVectors, workingTables, () -> withoutVector(context)),
             context);
     VectorMatcher matcher =
         plan.index() == null
