@@ -2,11 +2,10 @@ package io.phenixdb.cluster.rpc;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
+import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An error as it travels to another node. */
 record RemoteError(
@@ -16,27 +15,19 @@ record RemoteError(
     @Nullable String detail,
     @Nullable String hint,
     @Nullable ErrorSubject subject) {
-  private static final Logger LOGGER = LoggerFactory.getLogger(RemoteError.class);
-
   static RemoteError of(Throwable failure) {
     return switch (failure) {
-      case DatabaseException e ->
-          new RemoteError(
-              e.state(),
-              e.code(),
-              String.valueOf(e.getMessage()),
-              e.detail(),
-              e.hint(),
-              e.subject());
+      case DatabaseException e -> copyOf(InternalErrors.reported(e));
       case CompletionException e when e.getCause() instanceof Throwable cause -> of(cause);
       case OutOfMemoryError _ ->
           of(new DatabaseException(SqlState.OUT_OF_MEMORY, "another node has run out of memory"));
-      default -> {
-        LOGGER.error("a request of another node has failed", failure);
-        yield of(
-            new DatabaseException(SqlState.INTERNAL_ERROR, "another node has failed: " + failure));
-      }
+      default -> copyOf(InternalErrors.reported(failure));
     };
+  }
+
+  private static RemoteError copyOf(DatabaseException e) {
+    return new RemoteError(
+        e.state(), e.code(), String.valueOf(e.getMessage()), e.detail(), e.hint(), e.subject());
   }
 
   /** Another node's shutdown is a lost connection, and must not end a session of this one. */

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
 
 /** Turns whatever a statement dies of into the one exception that clients see. */
@@ -9,7 +10,7 @@ final class Failures {
 
   static DatabaseException translate(Throwable failure) {
     return switch (failure) {
-      case DatabaseException known -> known;
+      case DatabaseException known -> InternalErrors.reported(known);
       case OutOfMemoryError memory ->
           new DatabaseException(
               SqlState.OUT_OF_MEMORY,
@@ -24,11 +25,7 @@ final class Failures {
               SqlState.STATEMENT_TOO_COMPLEX,
               "the statement is nested too deeply to be processed; split it",
               depth);
-      default ->
-          new DatabaseException(
-              SqlState.INTERNAL_ERROR,
-              "internal error, please report it with the statement: " + failure,
-              failure);
+      default -> InternalErrors.reported(failure);
     };
   }
 }

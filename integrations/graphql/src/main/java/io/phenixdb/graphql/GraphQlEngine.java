@@ -16,7 +16,7 @@ import io.phenixdb.server.spi.GraphQlService;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.InternalErrors;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class GraphQlEngine implements GraphQlService {
 
   private static final int MAX_FIELDS = 1_000;
   private static final int CACHED_SCHEMAS = 64;
-  private static final System.Logger LOG = System.getLogger(GraphQlEngine.class.getName());
+
   private static final QueryComplexityLimits LIMITS =
       QueryComplexityLimits.newLimits().maxDepth(MAX_DEPTH).maxFieldsCount(MAX_FIELDS).build();
 
@@ -87,15 +87,7 @@ public final class GraphQlEngine implements GraphQlService {
 
   private static CompletableFuture<DataFetcherExceptionHandlerResult> report(
       DataFetcherExceptionHandlerParameters failed) {
-    DatabaseException error;
-    if (failed.getException() instanceof DatabaseException known) {
-      error = known;
-    } else {
-      LOG.log(System.Logger.Level.WARNING, "a GraphQL field failed", failed.getException());
-      error =
-          new DatabaseException(
-              SqlState.INTERNAL_ERROR, "internal error: " + failed.getException());
-    }
+    DatabaseException error = InternalErrors.reported(failed.getException());
     return CompletableFuture.completedFuture(
         DataFetcherExceptionHandlerResult.newResult(
                 GraphQLError.newError()

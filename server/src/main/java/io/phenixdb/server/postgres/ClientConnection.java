@@ -11,6 +11,7 @@ import io.phenixdb.server.postgres.session.ClientSession;
 import io.phenixdb.server.postgres.session.ErrorReport;
 import io.phenixdb.server.postgres.session.SessionRules;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +63,7 @@ final class ClientConnection implements Runnable {
         case Opening.Nothing ignored -> {}
       }
     } catch (DatabaseException e) {
-      refuse(e);
+      refuse(InternalErrors.reported(e));
     } catch (IOException | UncheckedIOException e) {
       LOG.log(Level.DEBUG, "a client has gone: {0}", e.getMessage());
     } catch (InterruptedException e) {
@@ -158,9 +159,8 @@ final class ClientConnection implements Runnable {
         case DatabaseException error -> throw error;
         case IOException gone -> throw gone;
         case UncheckedIOException gone -> throw gone;
-        case null, default ->
-            throw new DatabaseException(
-                SqlState.INTERNAL_ERROR, "internal error, please report it: " + e.getCause(), e);
+        case null -> throw InternalErrors.reported(e);
+        default -> throw InternalErrors.reported(e.getCause());
       }
     }
   }

@@ -3,6 +3,7 @@ package io.phenixdb.server.rest;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.InternalErrors;
 import java.io.IOException;
 import javax.servlet.http.HttpServletResponse;
 
@@ -13,7 +14,7 @@ final class ErrorAnswer {
   private ErrorAnswer() {}
 
   static void send(DatabaseException error, HttpServletResponse response) throws IOException {
-    String state = error.code();
+    String state = InternalErrors.reported(error).code();
     response.resetBuffer();
     setStatus(error, response);
     response.setContentType("application/json");

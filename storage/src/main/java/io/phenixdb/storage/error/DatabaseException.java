@@ -22,6 +22,7 @@ public final class DatabaseException extends RuntimeException {
   private @Nullable ErrorSubject subject;
   private @Nullable String raisedCode;
   private @Nullable String detail;
+  private boolean logged;
 
   /** An error without a position in the statement. */
   public DatabaseException(SqlState state, String message) {
@@ -97,6 +98,20 @@ public final class DatabaseException extends RuntimeException {
     return getCause() instanceof DatabaseException cause && cause.state == state
         ? cause.code()
         : state.code();
+  }
+
+  /**
+   * Notes that this error is being logged. False if it or one of its causes was logged before, or
+   * was {@link #raised}: by a routine on purpose, or by another node that has logged it.
+   */
+  synchronized boolean markLogged() {
+    for (Throwable each = this; each != null; each = each.getCause()) {
+      if (each instanceof DatabaseException error && (error.logged || error.raisedCode != null)) {
+        return false;
+      }
+    }
+    logged = true;
+    return true;
   }
 
   /** A second message, or null. */

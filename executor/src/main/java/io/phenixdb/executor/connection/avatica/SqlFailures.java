@@ -4,7 +4,7 @@ import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.jdbc.error.ErrorPosition;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.InternalErrors;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import org.apache.calcite.avatica.AvaticaSeverity;
@@ -33,10 +33,6 @@ final class SqlFailures {
    * @param postgres whether the connection has {@code compatibility=postgresql}
    */
   static SQLException sql(RuntimeException failure, boolean postgres) {
-    if (failure instanceof DatabaseException known) {
-      return SqlErrors.of(
-          known.code(), postgres ? PostgresMessages.of(known, text(known)) : text(known), known);
-    }
     if (failure instanceof AvaticaRuntimeException known) {
       return SqlErrors.of(known.getSqlState(), known.getErrorMessage(), known);
     }
@@ -45,8 +41,9 @@ final class SqlFailures {
       return new BatchUpdateException(
           known.getMessage(), known.getSQLState(), 0, batch.counts(), known);
     }
+    DatabaseException error = InternalErrors.reported(failure);
     return SqlErrors.of(
-        SqlState.INTERNAL_ERROR.code(), "internal error, please report it: " + failure, failure);
+        error.code(), postgres ? PostgresMessages.of(error, text(error)) : text(error), error);
   }
 
   /** For methods of {@code Meta}, which report errors unchecked. */

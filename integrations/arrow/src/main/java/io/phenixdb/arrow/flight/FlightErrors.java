@@ -3,6 +3,7 @@ package io.phenixdb.arrow.flight;
 import io.phenixdb.arrow.format.ArrowMemory;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
 import org.apache.arrow.flight.CallStatus;
 import org.apache.arrow.flight.FlightRuntimeException;
@@ -10,8 +11,6 @@ import org.apache.arrow.memory.OutOfMemoryException;
 
 /** Translates errors into Flight's status codes. Stateless. */
 final class FlightErrors {
-  private static final System.Logger LOG = System.getLogger(FlightErrors.class.getName());
-
   private FlightErrors() {}
 
   static FlightRuntimeException of(Throwable failure) {
@@ -19,14 +18,10 @@ final class FlightErrors {
       case FlightRuntimeException translated -> translated;
       case BatchFailure batch -> of(batch.failure());
       case OutOfMemoryException memory -> of(ArrowMemory.exhausted(memory));
-      case DatabaseException error ->
-          status(error.code())
-              .withDescription(error.getMessage() + " (SQLSTATE " + error.code() + ")")
-              .toRuntimeException();
       default -> {
-        LOG.log(System.Logger.Level.WARNING, "a Flight SQL call failed", failure);
-        yield CallStatus.INTERNAL
-            .withDescription("internal error: " + failure)
+        DatabaseException error = InternalErrors.reported(failure);
+        yield status(error.code())
+            .withDescription(error.getMessage() + " (SQLSTATE " + error.code() + ")")
             .toRuntimeException();
       }
     };

@@ -17,6 +17,7 @@ import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -251,13 +252,7 @@ public final class ClientSession implements AutoCloseable {
   }
 
   private void failed(Throwable failure, @Nullable StatementText text) {
-    DatabaseException error =
-        failure instanceof DatabaseException known
-            ? known
-            : new DatabaseException(
-                SqlState.INTERNAL_ERROR,
-                "internal error, please report it with the statement: " + failure,
-                failure);
+    DatabaseException error = InternalErrors.reported(failure);
     if (!session.isOpen()) {
       throw error;
     }
