@@ -82,7 +82,8 @@ public final class PhenixParser {
     }
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
-    return parse(sql.substring(0, only.offset() + only.text().length()), Goal.STATEMENT, leaves);
+    String statement = sql.substring(0, only.offset() + only.text().length());
+    return DumpCursor.resolved(statement, parse(statement, Goal.STATEMENT, leaves));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.released;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -147,6 +148,44 @@ class UnboundDefinitionsTest {
       }
     }
     return values;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStoredOnlyStillIncludesPartitions(boolean bound) throws SQLException {
+    run(
+        "",
+        "CREATE TABLE event (kind INT) PARTITION BY LIST (kind)",
+        "CREATE TABLE event_1 PARTITION OF event FOR VALUES IN (1)",
+        "INSERT INTO event VALUES (1)",
+        "CREATE VIEW recent AS SELECT kind FROM ONLY event");
+    try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
+        Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
+      long table = requireNonNull(engine.catalog().table(new QualifiedName("main", "event"))).id();
+      ViewDefinition view =
+          new ViewDefinition(
+              transaction.newObjectId(),
+              new QualifiedName("main", "early"),
+              "SELECT event.kind FROM ONLY main.event",
+              List.of("v"));
+      transaction.change(new CatalogChange.CreateView(view, false));
+      if (bound) {
+        List<Reference> used = List.of(Reference.to(table), new Reference(table, "kind"));
+        transaction.change(
+            new CatalogChange.Bind(
+                List.of(new Binding(view.id(), view.sql(), Dialect.STANDARD, used))));
+      }
+      transaction.commit();
+    }
+    assertEquals(
+        List.of("1", "1", "0", "1"),
+        run(
+            "",
+            "SELECT v FROM early",
+            "ALTER TABLE event RENAME TO happening",
+            "SELECT v FROM early",
+            "SELECT count(*) FROM recent",
+            "DELETE FROM early RETURNING v"));
   }
 
   @Test

@@ -76,4 +76,12 @@ public record Inheritance(Catalog catalog) {
           SqlState.FEATURE_NOT_SUPPORTED, "a table that inherits or is inherited cannot " + what);
     }
   }
+
+  /**
+   * What SQL writes before a table's name for the rows that it stores: {@code ONLY} and a blank if
+   * others inherit it. Elsewhere that word would leave out the partitions.
+   */
+  public String only(TableDefinition table) {
+    return children(table).isEmpty() ? "" : "ONLY ";
+  }
 }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param name a column or field of the object, or empty for the object itself
  */
 public record Reference(long objectId, String name) implements Comparable<Reference> {
+  /** The text has ONLY before a partitioned table, and reads no rows there. */
+  public static final Reference ONLY_WITHOUT_PARTITIONS = toBuiltIn("$only");
+
   /** A relation, graph, sequence, type or function. */
   public static Reference to(long objectId) {
     return new Reference(objectId, "");

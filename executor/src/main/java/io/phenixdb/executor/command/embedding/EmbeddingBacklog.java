@@ -101,7 +101,8 @@ public final class EmbeddingBacklog implements AutoCloseable {
     }
     try (Session session = sessions.get()) {
       session.setOption(SettingDefinition.EMBED_LATER, "off");
-      return fill.turn(session, new WaitingRows(table, column, text, values), version);
+      return fill.turn(
+          session, new WaitingRows(table, engine.catalog(), column, text, values), version);
     }
   }
 

@@ -4,6 +4,8 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -27,9 +29,14 @@ final class WaitingRows {
    *
    * @param text SQL over the table's columns
    */
-  WaitingRows(TableDefinition table, String column, String text, ValueConversion values) {
+  WaitingRows(
+      TableDefinition table, Catalog catalog, String column, String text, ValueConversion values) {
     KeyDefinition primary = table.primaryKey();
-    this.table = quoted(table.name().schema()) + '.' + quoted(table.name().name());
+    this.table =
+        new Inheritance(catalog).only(table)
+            + quoted(table.name().schema())
+            + '.'
+            + quoted(table.name().name());
     this.column = quoted(column);
     this.key =
         primary == null
@@ -55,7 +62,7 @@ final class WaitingRows {
 
   private List<List<Object>> rows(Session session, String items, String limit) {
     List<List<Object>> rows = new ArrayList<>();
-    String sql = "SELECT " + items + " FROM ONLY " + table + " WHERE " + waits + limit;
+    String sql = "SELECT " + items + " FROM " + table + " WHERE " + waits + limit;
     try (PreparedStatement query = session.prepare(sql);
         Result result = query.execute(List.of(), 0, 0)) {
       for (Batch batch = result.next(); batch != null; batch = result.next()) {

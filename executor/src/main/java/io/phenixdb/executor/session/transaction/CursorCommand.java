@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session.transaction;
 
+import io.phenixdb.parser.DumpCursor;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -75,14 +76,12 @@ public sealed interface CursorCommand {
     }
     boolean hold = cursor.take("WITH", "HOLD");
     cursor.skip("WITHOUT", "HOLD");
-    return cursor.take("FOR")
-        ? new Declare(
-            name,
-            sql.substring(0, cursor.offset()).replaceAll("\\S", " ")
-                + sql.substring(cursor.offset()),
-            hold,
-            scroll)
-        : null;
+    if (!cursor.take("FOR")) {
+      return null;
+    }
+    String query =
+        sql.substring(0, cursor.offset()).replaceAll("\\S", " ") + sql.substring(cursor.offset());
+    return new Declare(name, DumpCursor.marked(name, query), hold, scroll);
   }
 
   private static Fetch fetch(TokenCursor cursor) {

@@ -100,7 +100,7 @@ public final class DumpScript {
     script.definitions();
     script.tables.forEach(script::table);
     permanent(catalog.types()).forEach(script::type);
-    script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, state)));
+    script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, catalog, state)));
     script.indexesAndViews();
     script.rules();
     script.access();

@@ -2,9 +2,11 @@ package io.phenixdb.planner.printer.dump;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.HistoryTable;
+import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.StringJoiner;
@@ -17,7 +19,7 @@ final class RowSteps {
   private RowSteps() {}
 
   /** All versions of a table with history, the final buckets of an aggregate, or else its rows. */
-  static List<DumpStep> of(TableDefinition table, DumpState state) {
+  static List<DumpStep> of(TableDefinition table, Catalog catalog, DumpState state) {
     if (table.isForeign()) {
       return List.of();
     } else if (table.versioning() != null) {
@@ -36,7 +38,7 @@ final class RowSteps {
                   + table.name()
                   + " are left out: it has no columns but generated ones"));
     }
-    String rows = "SELECT " + columns + " FROM ONLY " + name;
+    String rows = "SELECT " + columns + " FROM " + new Inheritance(catalog).only(table) + name;
     if (table.continuous() instanceof ContinuousAggregate continuous) {
       String finalBefore = state.finalBefore(table);
       if (finalBefore == null) {

@@ -58,7 +58,9 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
         select()
             .from(
                 new TieredTable(
-                    SqlParserPos.ZERO, OnlyName.of(name(table.name())), list(names(nearer))),
+                    SqlParserPos.ZERO,
+                    OnlyName.withPartitions(name(table.name())),
+                    list(names(nearer))),
                 alias);
     if (!target.own().isEmpty()) {
       rows.where(or(Arrays.stream(Tier.values()).map(tier -> isIn(tier.name())).toList()));

@@ -151,7 +151,8 @@ public record ResolvedText(
 
   private static SqlNode row(TableDefinition table, String alias) {
     return Trees.as(
-        OnlyName.of(new SqlIdentifier(Trees.name(table.name()).names, ResolvedNames.OWN_ROW)),
+        OnlyName.withPartitions(
+            new SqlIdentifier(Trees.name(table.name()).names, ResolvedNames.OWN_ROW)),
         alias);
   }
 

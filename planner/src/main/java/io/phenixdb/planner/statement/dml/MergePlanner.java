@@ -283,7 +283,7 @@ final class MergePlanner {
     items.add(judgedColumn(name, HiddenColumns.ROW_ID));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.UPDATE)), MAY_UPDATE));
     items.add(ChangePlanner.named(conditions.reachable(Set.of(Command.DELETE)), MAY_DELETE));
-    SqlSelect select = Selects.of(items, StatementScope.source(target.name(), name), null);
+    SqlSelect select = Selects.of(items, Trees.as(target.source(), name), null);
     return ChangePlanner.named(scope.plannedInside(target.definition(), select), target.alias());
   }
 

@@ -5,6 +5,7 @@ import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param inherited for a table that is changed because the statement names its ancestor, the name
  *     of its rows; else null
  * @param heirsOfView the same view over each table that inherits this one
+ * @param empty whether the statement leaves out the partitions, which have all rows
  */
 record TargetTable(
     TableDefinition definition,
@@ -54,14 +56,25 @@ record TargetTable(
     @Nullable ViewRows view,
     @Nullable ViewDefinition partition,
     @Nullable SqlIdentifier inherited,
-    List<TargetTable> heirsOfView) {
+    List<TargetTable> heirsOfView,
+    boolean empty) {
 
   TargetTable(
       TableDefinition definition,
       String alias,
       @Nullable ViewRows view,
       @Nullable ViewDefinition partition) {
-    this(definition, alias, view, partition, null, List.of());
+    this(definition, alias, view, partition, null, List.of(), false);
+  }
+
+  private static TargetTable named(
+      SqlNode name,
+      TableDefinition table,
+      String alias,
+      @Nullable ViewDefinition partition,
+      StatementScope scope) {
+    boolean empty = OnlyPartitioned.isEmpty(name, scope.context());
+    return new TargetTable(table, alias, null, partition, null, List.of(), empty);
   }
 
   /**
@@ -79,7 +92,7 @@ record TargetTable(
             .skip(1)
             .map(heir ->
                 new TargetTable(
-                    heir, alias, null, null, scope.asParent(heir, definition), List.of()))
+                    heir, alias, null, null, scope.asParent(heir, definition), List.of(), false))
             .toList();
   }
 
@@ -108,7 +121,7 @@ record TargetTable(
     String name = alias == null ? view.name().name() : alias.getSimple();
     if (scope.context().catalog().partitioned(view.id()) instanceof TableDefinition table) {
       new AccessCheck(scope.context()).require(privilege, view);
-      return new TargetTable(table, name, null, view);
+      return named(node, table, name, view, scope);
     }
     if (TriggeredViews.isTriggered(view, privilege, scope.context().catalog())) {
       return TriggeredViews.target(view, name, privilege, scope);
@@ -122,7 +135,7 @@ record TargetTable(
       heirs.add(new TargetTable(heir, name, ofHeir, null));
     }
     ViewDefinition triggered = scope.context().catalog().view(rows.table().id());
-    return new TargetTable(rows.table(), name, rows, triggered, null, heirs);
+    return new TargetTable(rows.table(), name, rows, triggered, null, heirs, false);
   }
 
   static TargetTable of(SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope) {
@@ -142,8 +155,8 @@ record TargetTable(
               + definition.name()
               + " cannot be changed; REFRESH MATERIALIZED VIEW fills it from its query");
     }
-    return new TargetTable(
-        definition, alias == null ? CatalogNames.last(name) : alias.getSimple(), null, null);
+    return named(
+        name, definition, alias == null ? CatalogNames.last(name) : alias.getSimple(), null, scope);
   }
 
   /**
@@ -218,13 +231,21 @@ record TargetTable(
       return shown();
     }
     return view == null
-        ? StatementScope.source(name(), alias, command)
+        ? StatementScope.source(source(), alias, command)
         : ChangePlanner.named(view.rows(), alias);
   }
 
   /** For FROM: the rows that the statement may read, with the columns of {@link #rows}. */
   SqlNode readRows() {
-    return view == null ? shown() : ChangePlanner.named(view.rows(), alias);
+    if (inherited != null) {
+      return shown();
+    }
+    return ChangePlanner.named(view == null ? source() : view.rows(), alias);
+  }
+
+  /** The table or partition with the rows that the statement names, without those of heirs. */
+  SqlIdentifier source() {
+    return empty ? OnlyName.of(Trees.name(name())) : OnlyName.withPartitions(Trees.name(name()));
   }
 
   /** For FROM: any row as the statement sees it. */

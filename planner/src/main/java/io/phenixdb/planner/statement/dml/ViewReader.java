@@ -4,6 +4,7 @@ import static io.phenixdb.planner.syntax.Trees.as;
 
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
@@ -92,7 +93,8 @@ final class ViewReader {
             : user.withUser(user.catalog().access().owner(object)).withToken(null);
     boolean own = checked || view.check() != null;
     boolean below = checked || view.check() == ViewDefinition.CheckOption.CASCADED;
-    ViewRows rows = select(query, view.columnNames(), owner, own, below);
+    ViewRows rows =
+        select(query, view.columnNames(), owner.bound(view.id(), view.sql()), own, below);
     return new ViewRows(
         rows.table(),
         rows.columns(),
@@ -130,7 +132,7 @@ final class ViewReader {
     table
         .visibleColumns()
         .forEach(column -> columns.put(column.name(), changed.columnOrdinal(column.name())));
-    SqlNode rows = heir == null ? OnlyName.of(name) : scope.asParent(heir, table);
+    SqlNode rows = heir == null ? OnlyName.withPartitions(name) : scope.asParent(heir, table);
     return new ViewRows(changed, columns, rows, rows, rows, List.of(), user.user());
   }
 
@@ -195,7 +197,11 @@ final class ViewReader {
     return new ViewRows(
         lower.table(),
         columns,
-        query(rows, lower.rows(), alias, condition),
+        query(
+            rows,
+            lower.rows(),
+            alias,
+            OnlyPartitioned.isEmpty(read, user) ? Trees.truth(false) : condition),
         query(items, lower.shown(), alias, null),
         query(tests, lower.checked(), alias, null),
         checks,

@@ -10,6 +10,7 @@ import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.table.BaseTable;
@@ -50,6 +51,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
@@ -164,6 +166,20 @@ final class CatalogRelations implements Relations {
 
   @Override
   public Named read(SqlIdentifier written, List<RelHint> hints) {
+    Named all = relation(written, hints);
+    return OnlyPartitioned.isEmpty(written, context())
+        ? new Named(withoutRows(all.rows()), all.schema(), all.table(), all.order())
+        : all;
+  }
+
+  /** A query with the same columns and no rows. */
+  BoundQuery withoutRows(BoundQuery query) {
+    return new BoundQuery(
+        LogicalFilter.create(query.rel(), cluster.getRexBuilder().makeLiteral(false)),
+        query.columns());
+  }
+
+  private Named relation(SqlIdentifier written, List<RelHint> hints) {
     /* A connection sees one database, whatever a tool calls it. */
     List<String> names = written.names.size() == 3 ? written.names.subList(1, 3) : written.names;
     String schema = names.size() == 2 ? names.getFirst() : "";

@@ -7,8 +7,10 @@ import static io.phenixdb.planner.syntax.Trees.truth;
 
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.lookup.TableNameShuttle;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
@@ -92,15 +94,16 @@ final class PastRows extends SqlShuttle {
           name.getSimple() + " is a query of WITH, which has no history",
           "write FOR SYSTEM_TIME after the tables in it");
     }
-    return rows(past, false);
+    return rows(past, false, context);
   }
 
   /**
    * The past of a table, partition or view.
    *
    * @param delegated whether a view above lends its owner's rights to a reader who lacks them
+   * @param text the context of the statement or view that has the name
    */
-  private SqlIdentifier rows(PastTable past, boolean delegated) {
+  private SqlIdentifier rows(PastTable past, boolean delegated, PlanningContext text) {
     SqlIdentifier name = past.table();
     ViewDefinition view =
         names.findTable(name) == null ? names.find(name, context.catalog()::view) : null;
@@ -118,9 +121,13 @@ final class PastRows extends SqlShuttle {
           "ALTER TABLE ... ADD SYSTEM VERSIONING lets it do so from now on");
     }
     SqlNode query = query(table, view, past);
-    return relations.define(() ->
-        CatalogRelations.from(
-            table.name(), relations.typed(relations.bind(query).rel(), shown(table))));
+    boolean empty = OnlyPartitioned.isEmpty(name, text);
+    return relations.define(() -> {
+      BoundQuery rows =
+          CatalogRelations.from(
+              table.name(), relations.typed(relations.bind(query).rel(), shown(table)));
+      return empty ? relations.withoutRows(rows) : rows;
+    });
   }
 
   /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
@@ -156,7 +163,7 @@ final class PastRows extends SqlShuttle {
               boolean keeps = keepsHistory(name);
               found[0] |= keeps;
               return keeps && !access.isReadAsOfNow(name)
-                  ? rows(past.of(name), access.isDelegated())
+                  ? rows(past.of(name), access.isDelegated(), context.inside(view))
                   : name;
             });
     if (!found[0]) {

@@ -528,16 +528,12 @@ public final class StatementScope implements QueryPlanning {
 
   /** A table or a partition under an alias, as a FROM clause. */
   public static SqlNode source(QualifiedName table, String alias) {
-    return Trees.as(name(table), alias);
+    return Trees.as(OnlyName.withPartitions(Trees.name(table)), alias);
   }
 
   /** The same for rows that are read to be changed. */
-  public static SqlNode source(QualifiedName table, String alias, RowPolicy.Command command) {
-    return Trees.as(PolicyFilters.forCommand(name(table), command), alias);
-  }
-
-  private static SqlIdentifier name(QualifiedName table) {
-    return OnlyName.of(Trees.name(table));
+  public static SqlNode source(SqlIdentifier table, String alias, RowPolicy.Command command) {
+    return Trees.as(PolicyFilters.forCommand(table, command), alias);
   }
 
   @Override

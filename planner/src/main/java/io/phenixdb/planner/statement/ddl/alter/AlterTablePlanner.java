@@ -562,7 +562,7 @@ public record AlterTablePlanner(DdlScope scope) {
         tiers.add(new SqlIdentifier(other.name(), position));
       }
     }
-    TieredTable others = new TieredTable(position, OnlyName.of(full), tiers);
+    TieredTable others = new TieredTable(position, OnlyName.withPartitions(full), tiers);
     SqlIdentifier alias = new SqlIdentifier(name, position);
     SqlNode rowId =
         SqlStdOperatorTable.AS.createCall(

@@ -2,8 +2,8 @@ package io.phenixdb.planner.statement.ddl.schema;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 
-import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
@@ -154,20 +154,9 @@ public final class Partitions {
     return new Command.InSteps(drop.tag(), null, values -> steps);
   }
 
-  /**
-   * In PostgreSQL's dialect, refuses TRUNCATE ONLY where it would empty a relation's partitions.
-   */
+  /** Refuses TRUNCATE ONLY where it would empty a relation's partitions. */
   public static void refuseOnly(SqlIdentifier name, DdlScope scope) {
-    if (!(name instanceof OnlyName) || !scope.context().dialect().isPostgres()) {
-      return;
-    }
-    Partitioning level =
-        scope.names().findTable(name) instanceof TableDefinition table
-            ? table.partitioning()
-            : PartitionedRelation.partition(name, scope) instanceof PartitionedRelation relation
-                ? relation.partitioning()
-                : null;
-    if (level != null && level.widthSql() == null) {
+    if (OnlyPartitioned.isEmpty(name, scope.context())) {
       throw StatementErrors.at(
           name,
           SqlState.WRONG_OBJECT_TYPE,

@@ -213,7 +213,7 @@ public record CopyPlanner(DdlScope scope) {
     } else if (listed != null) {
       listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));
     }
-    SqlIdentifier own = OnlyName.of(name);
+    SqlIdentifier own = OnlyName.withPartitions(name);
     return columns.isEmpty() ? Selects.all(own) : select(names(columns)).from(own).build();
   }
 

@@ -315,9 +315,7 @@ public record DdlText(Catalog catalog) {
 
   /** The start of an ALTER TABLE that leaves a table's children as they are. */
   public String alterOnly(TableDefinition table) {
-    return "ALTER TABLE "
-        + (new Inheritance(catalog).children(table).isEmpty() ? "" : "ONLY ")
-        + ObjectText.name(table.name());
+    return "ALTER TABLE " + new Inheritance(catalog).only(table) + ObjectText.name(table.name());
   }
 
   /** {@code ALTER TABLE ... ADD TIER POLICY}. */
