@@ -611,6 +611,18 @@
       <replacevalue><![CDATA[Chains.toTree(list)]]></replacevalue>
     </change-template>
 
+    <change-template why="In FROM, a set operation of queries in parentheses may have an order and a limit.">
+      <replacetoken><![CDATA[        ( AddSetOpQuery(list, exprContext) )*
+        { return Chains.toTree(list); }
+    )]]></replacetoken>
+      <replacevalue><![CDATA[        ( AddSetOpQuery(list, exprContext) )*
+        {
+            e = Chains.toTree(list);
+            return e.isA(SqlKind.QUERY) ? OrderByLimitOpt(e) : e;
+        }
+    )]]></replacevalue>
+    </change-template>
+
     <change-template why="COLLATION_ID swallows a.b$c and makes the lexer quadratic.">
       <replacetoken><![CDATA[    < COLLATION_ID:
     (<LETTER>|<DIGIT>)+ (<LETTER>|<DIGIT>|":"|"."|"-"|"_")*

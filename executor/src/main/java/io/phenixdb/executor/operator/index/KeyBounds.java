@@ -6,6 +6,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.key.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,8 @@ interface KeyBounds {
       try {
         return bounds.boxes(context);
       } catch (DatabaseException e) {
-        if (!e.state().isDataException()) {
+        // A DECIMAL refuses NaN and Infinity as not supported.
+        if (!e.state().isDataException() && e.state() != SqlState.FEATURE_NOT_SUPPORTED) {
           throw e;
         }
         return List.of(KeyBox.ALL);

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
@@ -260,14 +262,28 @@ final class Predicates {
           call, name + " of binary values is not supported", "use POSITION or SUBSTRING");
     }
     RexNode matches = binder.functions().call(new Call(name, operands, call));
-    if (BuiltinOperator.functionOf(matches) == PatternFunction.LIKE) {
-      /* Calcite's rules and the access paths know this operator. */
+    if (BuiltinOperator.functionOf(matches) == PatternFunction.LIKE
+        && isSafeToSimplify(((RexCall) matches).getOperands())) {
+      /* Calcite's rules know this operator. */
       matches =
           make.builder()
               .makeCall(
                   matches.getType(), SqlStdOperatorTable.LIKE, ((RexCall) matches).getOperands());
     }
     return operator.isNegated() ? make.not(matches) : matches;
+  }
+
+  /**
+   * Whether Calcite's simplifier may see the operands of LIKE. It fails for a pattern that is or
+   * becomes NULL, and shortens {@code %%} even if {@code %} is the escape character.
+   */
+  private static boolean isSafeToSimplify(List<RexNode> operands) {
+    RexNode pattern = operands.get(1);
+    return (pattern instanceof RexDynamicParam || !pattern.getType().isNullable())
+        && (operands.size() == 2
+            || (operands.get(2) instanceof RexLiteral escape
+                && !escape.isNull()
+                && !"%".equals(escape.getValueAs(String.class))));
   }
 
   private RexNode regex(SqlCall call, Scope scope) {

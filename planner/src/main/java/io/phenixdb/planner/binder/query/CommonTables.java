@@ -87,7 +87,8 @@ final class CommonTables {
   }
 
   private boolean isVolatile(SqlCall call) {
-    return UserFunctionNames.candidates(call, queries.expressions().relations().context()).stream()
+    return call.getKind() == SqlKind.TABLESAMPLE
+        || UserFunctionNames.candidates(call, queries.expressions().relations().context()).stream()
             .anyMatch(FunctionDefinition::isVolatile)
         || Registry.SCALARS.named(call.getOperator().getName().toUpperCase(Locale.ROOT)).stream()
             .anyMatch(overload -> !overload.function().isSteadyFor(Stability.ROW));

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
@@ -140,7 +141,7 @@ final class CollatedExpressions extends RexShuttle {
     if (call.getOperator() instanceof CollationMark) {
       return operands.getFirst().accept(this);
     }
-    if (call.isA(SqlKind.LIKE)
+    if ((call.isA(SqlKind.LIKE) || BuiltinOperator.functionOf(call) == PatternFunction.LIKE)
         && derivation(operands).collation() instanceof Collation collation
         && !collation.deterministic()) {
       throw new DatabaseException(

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.optimizer.selectivity;
 
+import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,7 +83,10 @@ public final class ConditionShare {
       case IS_NOT_NULL -> nullShare((RexCall) condition, false);
       case LIKE -> like((RexCall) condition);
       case LITERAL -> condition.isAlwaysTrue() ? 1 : 0;
-      default -> RelMdUtil.guessSelectivity(condition);
+      default ->
+          BuiltinOperator.functionOf(condition) == PatternFunction.LIKE
+              ? like((RexCall) condition)
+              : RelMdUtil.guessSelectivity(condition);
     };
   }
 
