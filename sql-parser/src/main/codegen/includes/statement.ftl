@@ -162,7 +162,7 @@ SqlNode ModificationStatement() :
         statement = MergeStatement()
     )
     {
-        innerLock = null;
+        innerLocks.clear();
         return statement;
     }
 }
@@ -184,6 +184,7 @@ SqlNode WithStatement() :
         body = LeafQueryOrExpr(ExprContext.ACCEPT_QUERY) { queries.add(body); }
         ( AddSetOpQuery(queries, ExprContext.ACCEPT_QUERY) )*
         {
+            lockRows(items);
             final boolean modifying = hasModification(items);
             body = SqlParserUtil.toTree(queries);
             body = modifying ? body : addWith(items, body);
@@ -267,12 +268,16 @@ void LockedWord() :
 SqlNode InnerLockingClause(SqlNode query) :
 {
     final Span s = Span.of();
+    final List<SqlIdentifier> names = new ArrayList<SqlIdentifier>();
+    final RowLock.Mode mode;
+    final SqlParserPos position;
 }
 {
     [
         LOOKAHEAD({ lockAhead() })
-        LockedRows(s, new ArrayList<SqlIdentifier>()) { innerLock = s.end(this); }
+        mode = LockedRows(s, names) { position = s.end(this); }
         query = LimitBehindLock(query)
+        { innerLocks.add(new InnerLock(query, mode, names, position)); }
     ]
     { return query; }
 }

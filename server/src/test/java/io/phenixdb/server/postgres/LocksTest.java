@@ -133,6 +133,17 @@ class LocksTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
+  void aQueryOfWithLocksItsRows(int shards) {
+    clients.distribute(shards, "t");
+    String claim =
+        "BEGIN; WITH next AS (SELECT id FROM t ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED) TABLE next";
+    assertEquals("1", a.ask(claim));
+    assertEquals("2", b.ask(claim));
+    assertEquals("3", c.ask("SELECT id FROM t FOR UPDATE SKIP LOCKED"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
   void anExceptionBlockReleasesItsLocks(int shards) {
     clients.distribute(shards, "t");
     a.run(

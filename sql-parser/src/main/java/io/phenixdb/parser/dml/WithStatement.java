@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code WITH name [(columns)] AS (statement), ... statement}, where one of the statements at least
- * changes rows. A WITH of queries alone before a query is Calcite's {@code SqlWith}.
+ * changes or locks rows. A WITH of queries alone before a query is Calcite's {@code SqlWith}.
  */
 public final class WithStatement extends Statement {
 

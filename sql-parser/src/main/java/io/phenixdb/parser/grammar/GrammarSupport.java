@@ -1,9 +1,11 @@
 package io.phenixdb.parser.grammar;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.tree.BuiltInName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +43,9 @@ abstract class GrammarSupport extends Lookahead {
    */
   boolean differenceParsed;
 
+  /** The names that were qualified by {@code pg_catalog}. */
+  BuiltInMarks builtIns = BuiltInMarks.NONE;
+
   /** Whether the join being parsed still needs its condition, behind the table on its right. */
   boolean conditionDue;
 
@@ -50,8 +55,12 @@ abstract class GrammarSupport extends Lookahead {
   /** A SELECT INTO that is not known to stand where it may; or null. */
   @Nullable SelectInto selectInto;
 
-  /** A row lock in a subquery, unless a modification is known to stand around it; or null. */
-  @Nullable SqlParserPos innerLock;
+  /** A locking clause behind a subquery. */
+  record InnerLock(
+      SqlNode query, RowLock.Mode mode, List<SqlIdentifier> names, SqlParserPos position) {}
+
+  /** The row locks in subqueries, unless a modification is known to stand around them. */
+  final List<InnerLock> innerLocks = new ArrayList<>();
 
   /** Gives the node that stands for a parameter in an expression. */
   UnaryOperator<SqlNode> leaves = UnaryOperator.identity();
@@ -207,10 +216,24 @@ abstract class GrammarSupport extends Lookahead {
         position, row, new SqlIdentifier(name, position), new SqlIdentifier(name, position));
   }
 
-  /** Returns whether one of the statements that WITH names changes rows. */
+  /** Gives the queries of the WITH at the beginning of a statement their locking clauses. */
+  void lockRows(SqlNodeList withItems) {
+    for (SqlNode node : withItems) {
+      SqlWithItem item = (SqlWithItem) node;
+      for (InnerLock lock : List.copyOf(innerLocks)) {
+        if (isSame(lock.query(), item.query)) {
+          item.query = RowLock.of(lock.query(), lock.mode(), lock.names(), lock.position());
+          innerLocks.remove(lock);
+        }
+      }
+    }
+  }
+
+  /** Returns whether one of the statements that WITH names changes or locks rows. */
   static boolean hasModification(SqlNodeList withItems) {
     return withItems.stream()
-        .anyMatch(item -> WithStatement.isModification(((SqlWithItem) item).query));
+        .map(item -> ((SqlWithItem) item).query)
+        .anyMatch(query -> WithStatement.isModification(query) || query instanceof RowLock);
   }
 
   /**
@@ -232,12 +255,11 @@ abstract class GrammarSupport extends Lookahead {
 
   /** Refuses a statement with a lock or a modification in a subquery where it would do nothing. */
   SqlNode withoutInnerWrites(SqlNode statement) {
-    SqlParserPos lock = innerLock;
-    if (lock != null) {
+    if (!innerLocks.isEmpty()) {
       throw ParseError.unsupported(
-          lock,
+          innerLocks.getLast().position(),
           "FOR UPDATE in a subquery is supported in INSERT, UPDATE, DELETE and MERGE alone",
-          "write it after the whole query");
+          "write it after the whole query, or after a query of its WITH");
     }
     SelectInto into = selectInto;
     if (into != null) {
@@ -332,6 +354,10 @@ abstract class GrammarSupport extends Lookahead {
           SqlLiteral.createCharString(
               form.getSimple().toUpperCase(Locale.ROOT), form.getParserPosition());
     }
-    return super.createCall(name, position, category, quantifier, operands);
+    SqlIdentifier function =
+        name.isSimple() && builtIns.has(name.getParserPosition())
+            ? new BuiltInName(name.getSimple(), name.getParserPosition())
+            : name;
+    return super.createCall(function, position, category, quantifier, operands);
   }
 }

@@ -129,6 +129,10 @@ public abstract sealed class Modification implements CompiledModification
     RowEvaluators.Output output = evaluators.output(context);
     var unused = begin(writer.triggers());
     Run run = start(context, output, writer);
+    if (plan instanceof ModifyPlan.Lock) {
+      feed(run, context, true); // It reads no further than its limit.
+      return measured(run, output, profile, started);
+    }
     List<Batch> batches = Cursors.drain(input, context, writer.memory());
     if (comparesRows() && batches.size() > 1) {
       List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();

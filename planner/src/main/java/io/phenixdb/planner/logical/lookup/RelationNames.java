@@ -1,14 +1,21 @@
 package io.phenixdb.planner.logical.lookup;
 
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.QualifiedName;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +38,27 @@ public final class RelationNames {
 
   /** Every occurrence of a relation's name in a tree, qualified or not. */
   public static List<SqlIdentifier> in(SqlNode tree) {
-    List<SqlIdentifier> found = new ArrayList<>();
-    SqlNode unused =
-        tree.accept(
-            new TableNameShuttle(
-                name -> {
-                  found.add(name);
-                  return name;
-                },
-                false));
-    return found;
+    return Calls.within(tree, SqlCall.class).stream()
+        .flatMap(call ->
+            switch (call) {
+              case SqlSelect select -> inFrom(select.getFrom());
+              case GraphTable graph -> Stream.of(graph.graph());
+              default -> Stream.empty();
+            })
+        .toList();
+  }
+
+  /** The names in a FROM clause, without those in its subqueries. */
+  private static Stream<SqlIdentifier> inFrom(@Nullable SqlNode item) {
+    return switch (item) {
+      case SqlIdentifier name -> Stream.of(name);
+      case SqlJoin join -> Stream.concat(inFrom(join.getLeft()), inFrom(join.getRight()));
+      case PastTable past -> Stream.of(past.table());
+      case SqlCall call
+          when call.isA(TableNameShuttle.FROM_WRAPPERS) || call.getKind() == SqlKind.TABLESAMPLE ->
+          inFrom(call.operand(0));
+      case null, default -> Stream.empty();
+    };
   }
 
   /** A copy with other names for relations and for types of users. */

@@ -5,6 +5,7 @@ import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.syntax.Trees;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -32,8 +33,7 @@ public class TableNameShuttle extends SqlShuttle {
   private static final int HINTS_OPERAND = 11;
 
   /** Calls in FROM whose first operand stands in FROM too. */
-  private static final Set<SqlKind> FROM_WRAPPERS =
-      Set.of(SqlKind.AS, SqlKind.LATERAL, SqlKind.TABLE_REF);
+  static final Set<SqlKind> FROM_WRAPPERS = Set.of(SqlKind.AS, SqlKind.LATERAL, SqlKind.TABLE_REF);
 
   /** Gives the name to write in the place of one; the same for what stays. */
   private final UnaryOperator<SqlIdentifier> renaming;
@@ -113,9 +113,9 @@ public class TableNameShuttle extends SqlShuttle {
         yield aliased ? copy : withoutAlias(copy, past.table());
       }
       case SqlCall call when FROM_WRAPPERS.contains(call.getKind()) -> {
-        SqlCall copy = (SqlCall) call.clone(call.getParserPosition());
-        copy.setOperand(0, from(call.operand(0), aliased || call.getKind() == SqlKind.AS));
-        yield copy;
+        List<SqlNode> operands = new ArrayList<>(call.getOperandList());
+        operands.set(0, from(call.operand(0), aliased || call.getKind() == SqlKind.AS));
+        yield call.getOperator().createCall(call.getParserPosition(), operands);
       }
       default -> {
         SqlNode result = node.accept(this);

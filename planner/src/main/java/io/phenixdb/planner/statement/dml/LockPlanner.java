@@ -13,6 +13,7 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.Privilege;
@@ -26,9 +27,9 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -198,7 +199,7 @@ record LockPlanner(StatementScope scope) {
     return new SqlOrderBy(position, select, order, null, null);
   }
 
-  /** A number of rows: a literal or a parameter. */
+  /** The number of rows in LIMIT or OFFSET. */
   private @Nullable Expression count(@Nullable SqlNode node) {
     return switch (node) {
       case null -> null;
@@ -206,7 +207,10 @@ record LockPlanner(StatementScope scope) {
         scope.parameter(parameter.getIndex(), DataType.BIGINT);
         yield new Expression.Parameter(parameter.getIndex(), DataType.BIGINT);
       }
-      default -> new Expression.Constant(((SqlLiteral) node).longValue(true), DataType.BIGINT);
+      case SqlNumericLiteral number ->
+          new Expression.Constant(number.longValue(true), DataType.BIGINT);
+      default ->
+          scope.scalars(List.of(Trees.cast(node, DataType.BIGINT)), null).expressions().getFirst();
     };
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.planner.logical.lookup.RelationNames;
@@ -23,7 +24,7 @@ import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a top-level WITH that modifies rows or precedes a modification.
+ * Plans a top-level WITH that modifies or locks rows, or precedes a modification.
  *
  * <p>Each item sees those before it. A modification among them becomes a part of the plan, and its
  * item a query of what it returns; so does a query that gives other rows each time:
@@ -95,6 +96,10 @@ final class WithPlanner {
           item,
           unnested(planned.plan()),
           returning(item.query) == null ? List.of() : planned.columns());
+    }
+    if (item.query instanceof RowLock lock) {
+      Modification planned = Objects.requireNonNull(ModificationPlanner.plan(lock, scope));
+      return part(item, unnested(planned.plan()), planned.columns());
     }
     if (ChangingQueries.isOne(item.query)) {
       Query rows = scope.rowsOf(item);
