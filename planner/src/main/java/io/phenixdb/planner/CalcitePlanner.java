@@ -19,6 +19,7 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.catalog.statistics.Corrections;
+import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
@@ -460,7 +461,11 @@ public final class CalcitePlanner implements StatementPlanner {
         (name, row) -> scope.addNamed(scope.reading(Trees.withItem(name), name, row.columns())));
     PlannedStatement planned = ModificationPlanner.plan(statement, scope);
     if (planned == null) {
-      planned = commands.plan(statement, scope.context(), scope);
+      SqlNode command =
+          statement instanceof Statement
+              ? BuiltInCalls.qualifiedIfHidden(statement, context)
+              : statement;
+      planned = commands.plan(command, scope.context(), scope);
     }
     return FragmentPlanner.plan(
         planned == null

@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.grammar.BuiltInMarks;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.SqlTokens.Kind;
 import java.util.Locale;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * become plain strings, {@code ~~} becomes LIKE, and nested comments become flat. The schema is
  * removed from built-in functions, types and operators, as in {@code pg_catalog.now()}, {@code
  * public.vector(3)} and {@code OPERATOR(public.<=>)}, and the quotes from {@code EXTRACT('year'
- * FROM d)}. Shorter replacements are padded, so that errors name the right place.
+ * FROM d)}. A call keeps one of the {@link BuiltInMarks}. Shorter replacements are padded, so that
+ * errors name the right place.
  */
 final class PostgresSpellings {
 
@@ -42,6 +44,23 @@ final class PostgresSpellings {
           "vector_norm",
           "l2_norm",
           "l2_normalize");
+
+  /**
+   * The types that the grammar does not know. They keep their schema, or a user's may hide them.
+   */
+  private static final Set<String> LOOKED_UP_TYPES =
+      Set.of(
+          """
+          name oid tid xid int2vector oidvector refcursor regclass regnamespace regproc \
+          regprocedure regrole regtype cidr inet macaddr money xml point line lseg box path polygon \
+          circle int4range int8range numrange daterange tsrange tstzrange int4multirange \
+          int8multirange nummultirange datemultirange tsmultirange tstzmultirange\
+          """
+              .split(" "));
+
+  /** In PostgreSQL these are built in. Here a JDBC connection creates them on first use. */
+  private static final Set<String> LARGE_OBJECT_FUNCTIONS =
+      Set.of("lo_creat", "lo_create", "lo_from_bytea", "lo_get", "lo_put", "lo_unlink");
 
   /** Words before the name of a table, which may have any name. */
   private static final Set<String> BEFORE_TABLES =
@@ -166,11 +185,18 @@ final class PostgresSpellings {
       return null;
     }
     SqlTokens dot = ahead.copy();
-    if (!nextIs(ahead, Kind.WORD) || !isBuiltIn(ahead.identifier(), nextIs(ahead, '('))) {
+    if (!nextIs(ahead, Kind.WORD)) {
+      return null;
+    }
+    String name = ahead.identifier();
+    boolean call = nextIs(ahead, '(');
+    boolean system = token.is("pg_catalog");
+    boolean typeName = LOOKED_UP_TYPES.contains(name) && !call && ahead.kind() != Kind.STRING;
+    if (!isBuiltIn(name, call) || (system && typeName)) {
       return null;
     }
     token = dot;
-    return "";
+    return system && call && !LARGE_OBJECT_FUNCTIONS.contains(name) ? BuiltInMarks.COMMENT : "";
   }
 
   private boolean isBuiltIn(String name, boolean call) {

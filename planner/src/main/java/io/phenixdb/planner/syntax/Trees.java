@@ -114,7 +114,7 @@ public final class Trees {
     return type.kind() == TypeKind.NULL ? nothing : cast(nothing, type);
   }
 
-  /** A call of a function, whose name is in lower case as the parser would leave it. */
+  /** A call of a built-in function, whose name is in lower case as the parser would leave it. */
   public static SqlCall call(String function, SqlNode... arguments) {
     return call(function, List.of(arguments));
   }
@@ -123,7 +123,7 @@ public final class Trees {
     return FunctionOperator.call(function, ZERO, arguments);
   }
 
-  /** A call of a function whose name may have a schema. */
+  /** A call of a function whose name is looked up, and may have a schema. */
   public static SqlCall call(SqlIdentifier function, List<SqlNode> arguments) {
     return new SqlUnresolvedFunction(
             function, null, null, null, null, SqlFunctionCategory.USER_DEFINED_FUNCTION)

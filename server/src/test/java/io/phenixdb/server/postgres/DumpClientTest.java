@@ -108,6 +108,29 @@ class DumpClientTest {
   }
 
   @Test
+  void insertsIncludeTheRowsOfPartitions() throws Exception {
+    source.run(
+        "CREATE TABLE event (kind INT) PARTITION BY LIST (kind)",
+        "CREATE TABLE event_7 PARTITION OF event FOR VALUES IN (7)",
+        "INSERT INTO event VALUES (7)");
+    String data = dump(source, "--data-only", "--inserts", "--table=event");
+    assertTrue(data.contains("INSERT INTO public.event VALUES (7);"), data);
+  }
+
+  @Test
+  void callsOfHiddenBuiltInFunctionsKeepTheirMeaning() throws Exception {
+    source.run(
+        "CREATE FUNCTION upper(x TEXT) RETURNS TEXT RETURN 'own'",
+        "CREATE FUNCTION bitor(a INT, b INT) RETURNS INT RETURN 0",
+        "CREATE AGGREGATE loud(TEXT) (SFUNC = concat, STYPE = TEXT, FINALFUNC = pg_catalog.upper)",
+        "CREATE VIEW both_kinds AS SELECT pg_catalog.upper('a') AS a, upper('a') AS b,"
+            + " 1 | 2 AS c, bitor(1, 2) AS d");
+    assertEquals("", psql(target, dump(source)));
+    String query = "SELECT *, (SELECT loud('e')) FROM both_kinds";
+    assertEquals("A|own|3|0|E", programs(target).run(query, "psql", "-XAt").strip());
+  }
+
+  @Test
   void whatPostgresHasNoWordsForComesBackOrIsNamed() throws Exception {
     assertEquals("", psql(source, resource("features.sql")));
     String dump = dump(source);

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.expression;
 
+import io.phenixdb.parser.tree.BuiltInName;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,6 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunctionCategory;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -170,10 +170,10 @@ public final class FunctionOperator extends SqlBinaryOperator {
     return FUNCTIONS.contains(function);
   }
 
-  /** A call of a function by its name. */
+  /** A call of a built-in function by its name. */
   public static SqlCall call(String function, SqlParserPos position, List<SqlNode> arguments) {
     return new SqlUnresolvedFunction(
-            new SqlIdentifier(function, position),
+            new BuiltInName(function, position),
             null,
             null,
             null,

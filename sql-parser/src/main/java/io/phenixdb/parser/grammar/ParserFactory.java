@@ -38,6 +38,7 @@ public final class ParserFactory {
     try {
       GeneratedParser parser = create(sql);
       parser.leaves = leaves;
+      parser.builtIns = BuiltInMarks.in(sql);
       return run(parser, goal);
     } catch (ParseException e) {
       throw explain(sql, goal);

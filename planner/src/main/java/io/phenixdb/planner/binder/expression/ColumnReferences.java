@@ -234,7 +234,9 @@ public final class ColumnReferences {
               new Column(
                   parts.get(length),
                   expressions.apply(
-                      Trees.call(parts.get(length), name.getComponent(0, length).plusStar()),
+                      Trees.call(
+                          Trees.name(parts.get(length)),
+                          List.of(name.getComponent(0, length).plusStar())),
                       scope));
         }
         if (column == null) {

@@ -96,7 +96,10 @@ final class UserAggregates {
   private RexNode call(AggregateDefinition.Step step, List<RexNode> arguments) {
     List<String> names = Trees.numbered("$", arguments.size());
     Scope scope = Scope.root().with((name, _) -> arguments.get(names.indexOf(name.getSimple())));
-    SqlNode call = Trees.call(Trees.name(step.name(catalog)), Trees.names(names));
+    SqlNode call =
+        step.builtIn() instanceof String builtIn
+            ? Trees.call(builtIn, Trees.names(names))
+            : Trees.call(Trees.name(step.name(catalog)), Trees.names(names));
     return binder.relations().inside(function, () -> binder.bind(call, scope));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.lookup;
 
+import io.phenixdb.parser.tree.BuiltInName;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
@@ -39,8 +40,10 @@ public final class UserFunctionNames {
     if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
       return List.of();
     }
-    SqlIdentifier name = function.getSqlIdentifier();
-    List<String> names = name == null ? List.of(nameOf(function)) : name.names;
+    List<String> names = names(function);
+    if (names.isEmpty() || BuiltInName.isOf(function)) {
+      return List.of();
+    }
     if (context.resolution().binding() instanceof Binding binding) {
       return bound(names, binding, context);
     }
@@ -86,11 +89,16 @@ public final class UserFunctionNames {
             .find();
   }
 
-  /** The grammar has keywords, in upper case, for these aggregates that are not built in. */
-  private static String nameOf(SqlFunction function) {
+  /**
+   * None for a function with a syntax of its own, except for two aggregates that are not built in.
+   */
+  private static List<String> names(SqlFunction function) {
+    if (function.getSqlIdentifier() instanceof SqlIdentifier name) {
+      return name.names;
+    }
     return switch (function.getKind()) {
-      case GROUP_CONCAT, ARRAY_CONCAT_AGG -> function.getName().toLowerCase(Locale.ROOT);
-      default -> function.getName();
+      case GROUP_CONCAT, ARRAY_CONCAT_AGG -> List.of(function.getName().toLowerCase(Locale.ROOT));
+      default -> List.of();
     };
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.printer.dump;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.AggregateDefinition;
@@ -60,7 +61,9 @@ public final class RoutineText {
 
   /** The name of a function that an aggregate calls. */
   public static String name(AggregateDefinition.Step step, Catalog catalog) {
-    return step.name(catalog).stream().map(Identifiers::text).collect(Collectors.joining("."));
+    String name =
+        step.name(catalog).stream().map(Identifiers::text).collect(Collectors.joining("."));
+    return step.builtIn() == null ? name : SystemTableDefinitions.PG_CATALOG + "." + name;
   }
 
   /** The name of a function with the types that tell it from its overloads. */

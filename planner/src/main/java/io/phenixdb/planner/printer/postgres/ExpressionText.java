@@ -4,6 +4,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.grammar.GroupFrames;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,9 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
 
   /** The operator that the parser has made a function of, or null. */
   static @Nullable String symbol(SqlCall call) {
+    List<String> name = call.getOperator().getNameAsId().names;
     return call.operandCount() == 2
+            && (name.size() == 1 || SystemTableDefinitions.isSystemSchema(name.getFirst()))
         ? OPERATORS.get(call.getOperator().getName().toLowerCase(Locale.ROOT))
         : null;
   }

@@ -4,6 +4,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.ConflictClause;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -27,7 +28,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -219,7 +219,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
   /** The ordinal of the column that keeps an expression for indexes, or -1. */
   private int kept(SqlNode expression, String prefix) {
     SqlNode bare = Calls.unqualified(expression, target.definition().name().name());
-    String sql = CanonicalText.of(Objects.requireNonNull(bare));
+    String sql = CanonicalText.of(BuiltInCalls.qualifiedIfHidden(bare, scope.context()));
     List<ColumnDefinition> columns = target.definition().columns();
     for (int i = 0; i < columns.size(); i++) {
       if (columns.get(i).name().startsWith(prefix)

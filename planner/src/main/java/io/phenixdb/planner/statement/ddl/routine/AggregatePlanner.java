@@ -105,7 +105,8 @@ public final class AggregatePlanner {
   /** The function of a name that takes values of some types; 42883 if there is none. */
   private Step step(List<String> name, List<String> inputs) {
     List<FunctionDefinition> candidates = UserFunctionNames.named(name, scope.context());
-    if (candidates.isEmpty() && Functions.has(name.getLast().toUpperCase(Locale.ROOT))) {
+    if ((candidates.isEmpty() || scope.context().prefersBuiltIns(name))
+        && Functions.has(name.getLast().toUpperCase(Locale.ROOT))) {
       return new Step(0, name.getLast());
     }
     candidates =

@@ -4,6 +4,7 @@ import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.PrepareNamed;
 import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedStatement;
@@ -17,7 +18,7 @@ public final class NamedStatementPlanner {
 
   /** Plans PREPARE. */
   public static Command prepare(PrepareNamed prepare) {
-    String text = CanonicalText.of(prepare.statement());
+    String text = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
     List<String> pieces = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     int end = 0;
