@@ -92,7 +92,7 @@ public final class EncryptingConnection extends Interceptor {
     }
   }
 
-  private static String quoted(String name) {
+  static String quoted(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
   }
 

@@ -81,6 +81,21 @@ final class StatementAnalysis {
       at = Math.max(end, at + 1);
     }
     sql.append(tokens.source(copied, tokens.size()));
+    requireNoneInPrepare();
+  }
+
+  /** EXECUTE gives the values of a prepared statement by position, so they are not encrypted. */
+  private void requireNoneInPrepare() throws SQLException {
+    boolean prepares = false;
+    for (int at = 0; at < tokens.size(); at++) {
+      if (at == 0 || tokens.is(at - 1, ";")) {
+        prepares = StatementKind.at(tokens, at) == StatementKind.PREPARE;
+      }
+      EncryptedColumn column = tokens.is(at, "?") ? parameters.get(tokens.parameter(at)) : null;
+      if (prepares && column != null) {
+        throw refused(column, "cannot take a parameter of PREPARE; use a PreparedStatement");
+      }
+    }
   }
 
   /** The text for the server. */

@@ -5,26 +5,19 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Refuses statements that could reach an encrypted column without naming it. It asks the catalog
  * only about a statement that uses a whole row, a position or an implicit key.
  */
 final class StatementForms {
-  /** The first words of the statements that give a value to a column only by its name. */
-  private static final Set<String> KNOWN =
-      Set.of(
-          ("( ; select with values table insert update delete merge create alter drop truncate comment"
-                  + " begin start commit end rollback abort savepoint release set reset use show describe desc"
-                  + " checkpoint check analyze analyse vacuum reindex cluster backup restore verify grant revoke reassign"
-                  + " advance import execute deallocate discard refresh lock listen unlisten notify")
-              .split(" "));
-
   private final Connection plain;
   private final Map<String, EncryptedColumn> columns;
 
@@ -36,8 +29,11 @@ final class StatementForms {
   /** Raises 0A000 unless all uses of encrypted columns in a statement name them. */
   void check(StatementTokens tokens, RowSources sources) throws SQLException {
     for (int at = 0; at < tokens.size(); at++) {
-      if (at == 0 || tokens.is(at - 1, ";")) {
-        requireKnown(tokens, at);
+      if (at == 0 || tokens.is(at - 1, ";") || isInsertVariant(tokens, at)) {
+        requireSafe(tokens, at, sources);
+      }
+      if (tokens.is(at, "for") && tokens.is(at + 1, "values") && !tokens.is(at + 2, "with", "(")) {
+        requirePlainPartitionKeys(tokens.names());
       }
       if (tokens.is(at, "u") && tokens.is(at + 1, "&") && tokens.text(at + 2).startsWith("\"")) {
         throw refused("a name cannot have Unicode escapes");
@@ -52,23 +48,23 @@ final class StatementForms {
     }
   }
 
-  private void requireKnown(StatementTokens tokens, int at) throws SQLException {
-    switch (tokens.text(at)) {
-      case "explain" -> {
-        int next =
-            tokens.is(at + 1, "(") && !tokens.is(at + 2, "select", "with", "(")
-                ? tokens.closer(at + 1) + 1
-                : at + 1;
-        while (tokens.is(
-            next, "analyze", "analyse", "verbose", "plan", "for", "format", "as", "json", "text")) {
-          next++;
-        }
-        requireKnown(tokens, next);
+  /** Whether a variant of INSERT begins at a token, which can be in or after a WITH clause. */
+  private static boolean isInsertVariant(StatementTokens tokens, int at) {
+    return tokens.is(at, "insert") && tokens.is(at + 2, "into");
+  }
+
+  /** Raises 0A000 unless the statement that begins at a token is of a kind known to be safe. */
+  private void requireSafe(StatementTokens tokens, int at, RowSources sources) throws SQLException {
+    switch (StatementKind.at(tokens, at)) {
+      case DATA, DEFINITION, COMMAND, EXECUTE -> {}
+      case EXPLAIN -> requireSafe(tokens, explained(tokens, at + 1), sources);
+      case PREPARE -> {
+        int as = tokens.is(at + 2, "(") ? tokens.closer(at + 2) + 1 : at + 2;
+        requireSafe(tokens, as + 1, sources);
       }
-      case "prepare" ->
-          requireKnown(tokens, tokens.is(at + 2, "(") ? tokens.closer(at + 2) + 2 : at + 3);
-      case "observe" -> requirePlainKey(tokens.name(tokens.endOfName(at + 1)));
-      case "entangle", "traverse" -> {
+      case INSERT_HISTORY -> requirePlainHistory(tokens, tokens.endOfName(at + 3), sources);
+      case OBSERVE -> requirePlainKey(tokens.name(tokens.endOfName(at + 1)));
+      case GRAPH_KEYS -> {
         // Only a deterministic column can be a key.
         if (columns.values().stream()
             .anyMatch(column -> column.mode() == EncryptedColumn.Mode.DETERMINISTIC)) {
@@ -76,18 +72,74 @@ final class StatementForms {
               "ENTANGLE and TRAVERSE could send a key as plaintext; use INSERT or GRAPH_TABLE");
         }
       }
-      case "call" -> {
+      case CALL -> {
         if (!tokens.is(tokens.endOfName(at + 1) + 2, ")", "")) {
           throw refused("CALL cannot have arguments, which would be sent as plaintext");
         }
       }
-      case "copy" -> throw refused("COPY is not supported; use a batch of INSERT");
-      default -> {
-        if (!KNOWN.contains(tokens.text(at))) {
+      case COPY -> throw refused("COPY is not supported; use a batch of INSERT");
+      case UNKNOWN ->
           throw refused(
               "the driver cannot check a statement that begins with '"
-                  + tokens.text(at)
+                  + (tokens.text(at) + (tokens.isName(at + 1) ? " " + tokens.text(at + 1) : ""))
                   + "' for plaintext");
+    }
+  }
+
+  /** The first token of the statement after the options of EXPLAIN. */
+  private static int explained(StatementTokens tokens, int options) {
+    int at = options;
+    if (tokens.is(at, "plan")) {
+      while (!tokens.is(at, "for", "")) {
+        at++;
+      }
+      return at + 1;
+    }
+    while (tokens.is(at, "analyze", "analyse", "verbose")) {
+      at++;
+    }
+    return tokens.is(at, "(") && !tokens.is(at + 1, "select", "with", "values", "table", "(")
+        ? tokens.closer(at) + 1
+        : at;
+  }
+
+  /** A table with an encrypted column takes only whole stored rows, which hold ciphertext. */
+  private void requirePlainHistory(StatementTokens tokens, int table, RowSources sources)
+      throws SQLException {
+    int query = table + 1;
+    boolean wholeRows =
+        tokens.is(query, "table")
+            || (tokens.is(query, "select")
+                && tokens.is(query + 1, "*")
+                && tokens.is(query + 2, "from"));
+    boolean copies =
+        wholeRows
+            && !sources.hasComputedRows()
+            && !tokens.has("union", "intersect", "except", "minus");
+    if (!copies && !encryptedIn(Set.of(tokens.name(table))).isEmpty()) {
+      throw refused(
+          "INSERT HISTORY would send the values of "
+              + tokens.name(table)
+              + " as plaintext; insert them into another table, and use SELECT * FROM that table");
+    }
+  }
+
+  /** The bounds of a partition are values of its table's partition key. */
+  private void requirePlainPartitionKeys(Set<String> tables) throws SQLException {
+    for (Column column : encryptedIn(tables)) {
+      String table =
+          EncryptingConnection.quoted(column.schema())
+              + "."
+              + EncryptingConnection.quoted(column.table());
+      try (Statement show = plain.createStatement();
+          ResultSet rows = show.executeQuery("SHOW CREATE TABLE " + table)) {
+        while (rows.next()) {
+          StatementTokens definition = new StatementTokens(rows.getString(1));
+          if (IntStream.range(0, definition.size())
+              .anyMatch(at ->
+                  definition.isIn(at, "partition") && columns.containsKey(definition.name(at)))) {
+            throw refused("the bounds of a partition of " + column.table() + " are plaintext");
+          }
         }
       }
     }
