@@ -52,10 +52,11 @@ final class EdgeTests {
       PathAutomaton.States states,
       PathProgram program,
       PathFinding finding,
+      GraphTopology graph,
       ElementComparison comparison) {
     this.automaton = automaton;
     this.finding = finding;
-    this.graph = finding.graph().topology();
+    this.graph = graph;
     for (Transition transition : states.transitions()) {
       filters.computeIfAbsent(
           transition.hop(), hop -> finding.filter(transition.steps(), transition.direction()));

@@ -3,6 +3,7 @@ package io.phenixdb.executor.operator.graph;
 import io.phenixdb.planner.plan.physical.PathAutomaton;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.path.EdgeTest;
 import io.phenixdb.storage.index.pgm.path.PathFinder;
 import io.phenixdb.storage.index.pgm.path.PathIterator;
@@ -27,6 +28,10 @@ final class PatternSearch {
   private final PathAutomaton.States states;
   private final PathFinding finding;
   private final GraphReader graph;
+
+  /** The part of the graph that the user may see. */
+  private final GraphTopology permitted;
+
   private final EdgeTests edges;
   private final List<IntPredicate> checks = new ArrayList<>();
   private final int[] hopOfState;
@@ -67,7 +72,11 @@ final class PatternSearch {
       hopOfState[transition.to()] = transition.hop();
       stepsOfHop.put(transition.hop(), transition.steps());
     }
-    this.edges = new EdgeTests(automaton, states, program, finding, comparison);
+    this.permitted =
+        automaton.policyCheck() instanceof Integer policies
+            ? new PermittedGraph(graph.topology(), checks.get(policies))
+            : graph.topology();
+    this.edges = new EdgeTests(automaton, states, program, finding, permitted, comparison);
     this.transitions = transitions();
     for (int state = 0; state < states.count(); state++) {
       ends.add(new ArrayList<>());
@@ -98,7 +107,7 @@ final class PatternSearch {
   }
 
   private PatternTopology newTopology() {
-    return new PatternTopology(graph.topology(), states.count(), transitions);
+    return new PatternTopology(permitted, states.count(), transitions);
   }
 
   private IntPredicate check(List<PathProgram.Step> tables) {
@@ -135,6 +144,9 @@ final class PatternSearch {
 
   /** The paths from a vertex. */
   PathIterator open(int source, @Nullable IntPredicate destination, int target) {
+    if (!permitted.isVisible(source)) {
+      return PathIterator.NONE;
+    }
     if (readsInput || topology.memoryBytes() > MOST_KEPT_BYTES) {
       topology = newTopology();
     }

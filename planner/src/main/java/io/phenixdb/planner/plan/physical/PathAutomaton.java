@@ -2,6 +2,7 @@ package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 import java.util.Objects;
@@ -17,12 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param backward the states of a search from the pattern's end, or null; one of the two is there
  * @param checks conditions on vertices, by position
  * @param comparisons conditions on several elements of a path, by position
+ * @param policyCheck position of the check that holds the row policies of the vertex tables, or
+ *     null without any. A search sees only the vertices that pass it. Searches run at the
+ *     coordinator, so no other node needs it.
  */
 public record PathAutomaton(
     @Nullable States forward,
     @Nullable States backward,
     List<VertexCheck> checks,
-    List<Comparison> comparisons) {
+    List<Comparison> comparisons,
+    @NotSent @Nullable Integer policyCheck) {
   public PathAutomaton {
     checks = List.copyOf(checks);
     comparisons = List.copyOf(comparisons);

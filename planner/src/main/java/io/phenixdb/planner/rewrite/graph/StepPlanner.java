@@ -115,6 +115,11 @@ final class StepPlanner {
       stepsOfHop.put(hop.number(), positions);
     }
     List<PathAutomaton.VertexCheck> checks = new ArrayList<>();
+    Integer policyCheck = null;
+    if (anyVertexIsSecured()) {
+      policyCheck = checks.size();
+      checks.add(new PathAutomaton.VertexCheck(steps(anyVertex(), null, link.place())));
+    }
     Map<ElementVariable, Integer> checkOf = new HashMap<>();
     ToIntFunction<ElementVariable> check =
         vertex ->
@@ -123,8 +128,7 @@ final class StepPlanner {
                 key -> {
                   boolean any =
                       vertex.conditions.isEmpty()
-                          && vertex.tables.size() == tables.count(ElementKind.VERTEX)
-                          && !anyVertexIsSecured();
+                          && vertex.tables.size() == tables.count(ElementKind.VERTEX);
                   if (!any) {
                     checks.add(new PathAutomaton.VertexCheck(steps(vertex, null, link.place())));
                   }
@@ -140,7 +144,8 @@ final class StepPlanner {
             new AutomatonBuilder(shape, stepsOf, check, link.place()).build(),
             new AutomatonBuilder(shape.reversed(), stepsOf, check, link.place()).build(),
             checks,
-            shape.comparisons().stream().map(comparisons::plan).toList()),
+            shape.comparisons().stream().map(comparisons::plan).toList(),
+            policyCheck),
         given);
   }
 
@@ -165,10 +170,13 @@ final class StepPlanner {
     return IntStream.range(0, tables.count(ElementKind.VERTEX)).boxed().toList();
   }
 
+  private ElementVariable anyVertex() {
+    return new ElementVariable("$vertex", ElementKind.VERTEX, true, allVertexTables());
+  }
+
   /** One quantified edge as a pattern that names the vertices beside it. */
   private PathShape shapeOf(PatternLink link, PathSearching search) {
-    ElementVariable vertex =
-        new ElementVariable("$vertex", ElementKind.VERTEX, true, allVertexTables());
+    ElementVariable vertex = anyVertex();
     PathShape.Hop hop =
         new PathShape.Hop(0, link.edge(), link.direction(), vertex, vertex, search.cost());
     return new PathShape(
@@ -226,7 +234,7 @@ final class StepPlanner {
     return planned;
   }
 
-  /** The condition behind that of the row policies of an element table, where there are any. */
+  /** A condition that is evaluated only for the rows that the policies of its table accept. */
   private @Nullable Expression withPolicies(
       @Nullable Expression condition, ElementKind kind, int position, List<Integer> columns) {
     TableDefinition table = tables.table(kind, position);
@@ -238,9 +246,13 @@ final class StepPlanner {
         ColumnPositions.moved(
             queries.storedExpression(policies.reachable(Set.of(Command.SELECT)), table),
             column -> positionIn(columns, column));
-    return condition == null
-        ? visible
-        : new Expression.Call(LogicOperator.AND, List.of(visible, condition), DataType.BOOLEAN);
+    if (condition == null) {
+      return visible;
+    }
+    // AND evaluates its second operand where the first is NULL.
+    Expression guard =
+        new Expression.Call(LogicOperator.IS_TRUE, List.of(visible), DataType.BOOLEAN);
+    return new Expression.Call(LogicOperator.AND, List.of(guard, condition), DataType.BOOLEAN);
   }
 
   private Expression compact(
