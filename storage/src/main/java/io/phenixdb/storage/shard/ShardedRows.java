@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -74,7 +75,7 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
       ColumnVector[] values = Batches.columns(keys);
       IntPredicate complete = row -> Arrays.stream(values).noneMatch(column -> column.isNull(row));
       IntStream rows = IntStream.range(0, keys.size());
-      if (router.isDeterminedBy(ordinals)) {
+      if (router.isDeterminedBy(ordinals) && hasOneSpelling(values)) {
         return RowGroup.of(
             rows.map(row -> complete.test(row) ? router.shardOf(ordinals, values, row) : Router.ANY)
                 .toArray());
@@ -83,6 +84,15 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
       return asked.length == 0
           ? List.of()
           : Arrays.stream(candidates).mapToObj(other -> new RowGroup(other, asked)).toList();
+    }
+
+    /** VARCHAR values that differ in trailing blanks equal one CHAR, but have different hashes. */
+    private boolean hasOneSpelling(ColumnVector[] key) {
+      return IntStream.range(0, key.length)
+          .noneMatch(i ->
+              router.key().contains(ordinals.get(i))
+                  && PaddedTexts.onlyFirstIsPadded(
+                      key[i].type(), router.table().columns().get(ordinals.get(i)).type()));
     }
 
     @Override

@@ -98,15 +98,30 @@ final class CommitValidator {
       KeyProbe probe = new KeyProbe(table, ordinals);
       ColumnVector[] key = TransactionReader.columns(keys);
       BitSet found = new BitSet();
+      KeySpellings spellings =
+          KeySpellings.areNeeded(probe, key)
+              ? new KeySpellings(
+                  new TransactionReader(transaction, table, state.table(table.id())), probe)
+              : null;
       for (int row = 0; row < keys.size(); row++) {
-        boolean stands = stands(table.id(), probe, key, row, transaction);
-        if (!stands && inFlight.bringKey(table.id(), probe, key, row, encoder)) {
-          drain.run(); // That commit may be replacing the row at this moment, or may still abort.
-          stands = stands(table.id(), probe, key, row, transaction);
-        }
-        found.set(row, stands);
+        found.set(
+            row,
+            spellings == null
+                ? has(table, probe, key, row)
+                : spellings.of(key, row).stream().anyMatch(each -> has(table, probe, each, 0)));
       }
       return found;
+    }
+
+    private boolean has(TableDefinition table, KeyProbe probe, ColumnVector[] key, int row) {
+      if (stands(table.id(), probe, key, row, transaction)) {
+        return true;
+      }
+      if (!inFlight.bringKey(table.id(), probe, key, row, encoder)) {
+        return false;
+      }
+      drain.run(); // That commit may be replacing the row at this moment, or may still abort.
+      return stands(table.id(), probe, key, row, transaction);
     }
 
     @Override

@@ -220,9 +220,9 @@ record ConstraintValidation(
           long[] some =
               Arrays.copyOfRange(rowIds, from, Math.min(rowIds.length, from + FETCHED_ROWS));
           Batch keys = reader.peek(some, some.length, ordinals, new ScanStatistics());
-          long[] holders = parents.find(reference.inParentOrder(keys));
+          long[] holders = parents.find(reference.asParentKey(keys));
           int[] gone = IntStream.range(0, some.length).filter(row -> holders[row] == 0).toArray();
-          long[][] orphans = children.findAll(keys.select(gone, gone.length));
+          long[][] orphans = children.findAll(reference.asChildKey(keys.select(gone, gone.length)));
           for (int i = 0; i < gone.length; i++) {
             if (orphans[i].length > 0) {
               throw reference.missing(TransactionReader.columns(keys), gone[i]);

@@ -6,9 +6,11 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
@@ -107,12 +109,39 @@ final class ForeignKeys {
       return scope.rows().lookup(child, childColumns());
     }
 
-    /** Columns in the order of the foreign key, put into the order of the parent's key. */
-    Batch inParentOrder(Batch keys) {
+    /**
+     * Columns in the order of the foreign key, as values of the parent's key. A CHAR refers to the
+     * VARCHAR without its padding.
+     */
+    Batch asParentKey(Batch keys) {
       List<Integer> order = parentKey().columns();
-      int[] positions = new int[order.size()];
-      Arrays.setAll(positions, i -> parentColumns().indexOf(order.get(i)));
-      return keys.project(positions);
+      ColumnVector[] columns = new ColumnVector[order.size()];
+      for (int i = 0; i < columns.length; i++) {
+        columns[i] =
+            PaddedTexts.converted(
+                keys.column(parentColumns().indexOf(order.get(i))),
+                parent.columns().get(order.get(i)).type());
+      }
+      return Batch.of(keys.size(), columns);
+    }
+
+    /**
+     * Keys of parents, for a lookup of their children. No CHAR refers to a VARCHAR that ends with a
+     * blank, so that becomes NULL, which finds no row.
+     */
+    Batch asChildKey(Batch keys) {
+      ColumnVector[] columns = TransactionReader.columns(keys);
+      List<Integer> ordinals = childColumns();
+      for (int i = 0; i < columns.length; i++) {
+        DataType type = child.columns().get(ordinals.get(i)).type();
+        if (PaddedTexts.onlyFirstIsPadded(type, columns[i].type())) {
+          BytesColumn texts = (BytesColumn) columns[i];
+          int[] rows = new int[keys.size()];
+          Arrays.setAll(rows, row -> PaddedTexts.endsWithBlank(texts, row) ? -1 : row);
+          columns[i] = texts.gather(rows, rows.length);
+        }
+      }
+      return Batch.of(keys.size(), columns);
     }
 
     /** Whether new rows may refer to other keys than the committed versions that they replace. */
@@ -123,7 +152,7 @@ final class ForeignKeys {
 
     /** Raises 23503 unless the values of the foreign key have their parents. */
     void require(KeyLookup parents, Batch keys) {
-      require(parents.find(inParentOrder(keys)), keys);
+      require(parents.find(asParentKey(keys)), keys);
     }
 
     private void require(long[] found, Batch keys) {
@@ -331,7 +360,7 @@ final class ForeignKeys {
             .fetch(rowIds, rowIds.length, toArray(reference.parentColumns()), new ScanStatistics());
     ColumnVector[] columns = TransactionReader.columns(keys);
     KeyLookup parents = reference.parents(scope);
-    long[] holders = parents.find(reference.inParentOrder(keys));
+    long[] holders = parents.find(reference.asParentKey(keys));
     boolean followsRow =
         firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
     int[] released =
@@ -341,7 +370,9 @@ final class ForeignKeys {
                     || (followsRow && isChanged(reference, rowIds[row], firstNew + row)))
             .toArray();
     long[][] users =
-        reference.children(scope).findChildren(keys.select(released, released.length), changes);
+        reference
+            .children(scope)
+            .findChildren(reference.asChildKey(keys.select(released, released.length)), changes);
     return IntStream.range(0, released.length)
         .filter(i -> users[i].length > 0)
         .<Runnable>mapToObj(i ->
@@ -398,7 +429,7 @@ final class ForeignKeys {
    * A default or a trigger may give a row its old reference again, which its update does not check.
    */
   private void requireUnused(Reference reference, Batch key) {
-    if (reference.children(scope).findAll(key)[0].length > 0) {
+    if (reference.children(scope).findAll(reference.asChildKey(key))[0].length > 0) {
       reference.require(reference.parents(scope), key);
     }
   }
@@ -460,9 +491,10 @@ final class ForeignKeys {
         changed[ordinals.get(i)] = NullColumns.of(type, old.size());
         continue;
       }
+      ColumnVector value = PaddedTexts.converted(key[i], type);
       ColumnBuilder column = new ColumnBuilder(type, old.size());
       for (int user = 0; user < old.size(); user++) {
-        column.appendFrom(key[i], 0);
+        column.appendFrom(value, 0);
       }
       changed[ordinals.get(i)] = column.build();
     }
@@ -489,7 +521,7 @@ final class ForeignKeys {
             .rows()
             .reader(reference.parent())
             .fetch(rowIds, rowIds.length, key, new ScanStatistics());
-    long[][] children = reference.children(scope).findAll(keys);
+    long[][] children = reference.children(scope).findAll(reference.asChildKey(keys));
     return IntStream.range(0, rowIds.length)
         .filter(row -> children[row].length == 0)
         .mapToLong(row -> rowIds[row])
@@ -504,7 +536,7 @@ final class ForeignKeys {
               .reader(reference.child())
               .fetch(
                   rowIds, rowIds.length, toArray(reference.childColumns()), new ScanStatistics());
-      reference.require(reference.parents(scope).shareParents(reference.inParentOrder(keys)), keys);
+      reference.require(reference.parents(scope).shareParents(reference.asParentKey(keys)), keys);
     }
   }
 

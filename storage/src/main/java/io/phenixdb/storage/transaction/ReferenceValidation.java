@@ -101,7 +101,9 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
           Arrays.stream(ended).filter(rowId -> Arrays.binarySearch(exempt, rowId) < 0).toArray(),
           reference.parentColumns(),
           keys -> {
-            BitSet orphaned = parties.referring(reference.child(), reference.childColumns(), keys);
+            BitSet orphaned =
+                parties.referring(
+                    reference.child(), reference.childColumns(), reference.asChildKey(keys));
             if (!orphaned.isEmpty()) {
               orphaned.andNot(parents(reference, keys));
             }
@@ -122,7 +124,7 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
 
   private BitSet parents(Reference reference, Batch keys) {
     return parties.existing(
-        reference.parent(), reference.parentKey().columns(), reference.inParentOrder(keys));
+        reference.parent(), reference.parentKey().columns(), reference.asParentKey(keys));
   }
 
   private void forEachKeys(

@@ -413,6 +413,13 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** The same with another test for committed rows. */
   long[] findAll(KeyProbe probe, ColumnVector[] key, int row, LongPredicate counts) {
+    if (KeySpellings.areNeeded(probe, key)) {
+      return new KeySpellings(this, probe)
+          .of(key, row).stream()
+              .flatMapToLong(spelled -> Arrays.stream(findAll(probe, spelled, 0, counts)))
+              .sorted()
+              .toArray();
+    }
     FoundRows found = new FoundRows();
     KeyIndex index = committedIndex(probe);
     if (index != null) {
