@@ -92,6 +92,7 @@ public interface Catalog {
         }
       }
     }
+    found.removeIf(index -> index instanceof EdgeEnd end && !end.isExact(this));
     return found;
   }
 

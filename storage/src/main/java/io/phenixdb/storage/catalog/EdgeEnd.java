@@ -1,6 +1,11 @@
 package io.phenixdb.storage.catalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
+import io.phenixdb.storage.column.batch.PaddedTexts;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 
@@ -28,6 +33,24 @@ public record EdgeEnd(PropertyGraphDefinition graph, int edgeTable, boolean isSo
   /** Position of the vertex table that the columns refer to. */
   public int vertexTable() {
     return isSource ? definition().sourceVertexTable() : definition().destinationVertexTable();
+  }
+
+  /**
+   * Whether the rows that name one vertex have the same bytes as its key. Only then can the
+   * adjacency answer a comparison or a join of the end's columns.
+   */
+  public boolean isExact(Catalog catalog) {
+    VertexTable vertices = graph.vertexTables().get(vertexTable());
+    TableDefinition edgeRows = requireNonNull(catalog.table(definition().tableId()));
+    TableDefinition vertexRows = requireNonNull(catalog.table(vertices.tableId()));
+    for (int i = 0; i < columns().size(); i++) {
+      DataType key = vertexRows.columns().get(vertices.keyColumns().get(i)).type();
+      DataType own = edgeRows.columns().get(columns().get(i)).type();
+      if (key.hasNondeterministicCollation() || PaddedTexts.differ(own, key)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private EdgeTable definition() {

@@ -114,6 +114,12 @@ public record PropertyGraphDefinition(
    */
   public record Property(String name, int column, @Nullable String expressionSql) {}
 
+  /** Whether both ends of an edge table are {@linkplain EdgeEnd#isExact exact}. */
+  public boolean hasExactEnds(int edgeTable, Catalog catalog) {
+    return new EdgeEnd(this, edgeTable, true).isExact(catalog)
+        && new EdgeEnd(this, edgeTable, false).isExact(catalog);
+  }
+
   /** The ids of the vertex tables, followed by those of the edge tables, each once. */
   public List<Long> tableIds() {
     return Stream.concat(

@@ -12,6 +12,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.CollationFunction;
 import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.engine.SortKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -37,6 +38,15 @@ public final class CollationKeys {
   private byte[] lastKey;
 
   private record LongText(String locale, String text) {}
+
+  /** The sort keys for the storage engine's graph indexes. */
+  public static final class Service implements SortKeys {
+    @Override
+    public byte[] of(String locale, String text) {
+      RawCollationKey key = COLLATORS.get(locale).getRawCollationKey(text, null);
+      return Arrays.copyOf(key.bytes, key.size);
+    }
+  }
 
   private CollationKeys(String locale, EvaluationContext context) {
     this.locale = locale;

@@ -147,10 +147,10 @@ public final class EntityStatements {
                   probability)
               .join(
                   as(name(edgeRows.name()), "e"),
-                  equal(columns("e", edgeRows, near.columns()), key("o", vertices(near))))
+                  equal(end("e", edgeRows, near), key("o", vertices(near))))
               .join(
                   as(name(neighbours.name()), "n"),
-                  equal(key("n", vertices(far)), columns("e", edgeRows, far.columns())))
+                  equal(key("n", vertices(far)), end("e", edgeRows, far)))
               .build());
     }
   }
@@ -332,6 +332,19 @@ public final class EntityStatements {
 
   private static VertexTable vertices(EdgeEnd end) {
     return end.graph().vertexTables().get(end.vertexTable());
+  }
+
+  /** The columns by which an edge names the vertex at one end. */
+  private List<SqlNode> end(String alias, TableDefinition edges, EdgeEnd end) {
+    VertexTable vertices = vertices(end);
+    List<SqlNode> values = columns(alias, edges, end.columns());
+    return IntStream.range(0, values.size())
+        .mapToObj(i ->
+            KeyEquality.referring(
+                values.get(i),
+                edges.columns().get(end.columns().get(i)),
+                table(vertices.tableId()).columns().get(vertices.keyColumns().get(i))))
+        .toList();
   }
 
   private List<SqlNode> key(String alias, VertexTable vertices) {

@@ -8,6 +8,7 @@ import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.rewrite.graph.PatternLink.PathSearching;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -146,8 +148,8 @@ final class JoinBlock {
     List<Integer> rightColumns = outgoing ? edge.destinationColumns() : edge.sourceColumns();
     boolean leftBound = bound.contains(link.left());
     boolean rightBound = bound.contains(link.right());
-    List<SqlNode> left = edgeIsAt(link, table, leftColumns, link.left());
-    List<SqlNode> right = edgeIsAt(link, table, rightColumns, link.right());
+    List<SqlNode> left = equal(end(link, table, leftColumns, link.left()), key(link.left()));
+    List<SqlNode> right = equal(end(link, table, rightColumns, link.right()), key(link.right()));
     boolean loop = link.left() == link.right();
     if (bound.add(link.edge())) {
       List<SqlNode> on = new ArrayList<>();
@@ -163,10 +165,11 @@ final class JoinBlock {
       conditions.addAll(rightBound ? right : List.of());
     }
     if (!leftBound && !loop) {
-      addVertex(link.left(), turned(link, table, leftColumns, link.left()));
+      addVertex(link.left(), equal(key(link.left()), end(link, table, leftColumns, link.left())));
     }
     if (!rightBound && !loop) {
-      addVertex(link.right(), turned(link, table, rightColumns, link.right()));
+      addVertex(
+          link.right(), equal(key(link.right()), end(link, table, rightColumns, link.right())));
     }
     if (!outgoing && PatternReader.follows(link.direction(), true) && isLoopTable(edge)) {
       conditions.add(notLoop(link, table, leftColumns, rightColumns));
@@ -180,47 +183,48 @@ final class JoinBlock {
   /** In either direction an edge from a vertex to itself counts once: as outgoing. */
   private SqlNode notLoop(
       PatternLink link, TableDefinition table, List<Integer> left, List<Integer> right) {
-    List<SqlNode> equal = new ArrayList<>();
-    for (int i = 0; i < left.size(); i++) {
-      equal.add(
-          names.equal(
-              names.column(link.edge().name, table, left.get(i)),
-              names.column(link.edge().name, table, right.get(i))));
-    }
+    List<SqlNode> equal =
+        equal(end(link, table, left, link.left()), end(link, table, right, link.right()));
     return equal.size() == 1
         ? SqlStdOperatorTable.NOT_EQUALS.createCall(
             position, ((org.apache.calcite.sql.SqlCall) equal.getFirst()).getOperandList())
         : SqlStdOperatorTable.NOT.createCall(position, names.and(equal));
   }
 
-  private List<SqlNode> edgeIsAt(
-      PatternLink link, TableDefinition edge, List<Integer> columns, ElementVariable vertex) {
-    List<SqlNode> result = new ArrayList<>();
-    List<SqlNode> key = key(vertex);
-    for (int i = 0; i < columns.size(); i++) {
-      result.add(names.equal(names.column(link.edge().name, edge, columns.get(i)), key.get(i)));
-    }
-    return result;
+  private List<SqlNode> equal(List<SqlNode> left, List<SqlNode> right) {
+    return IntStream.range(0, left.size())
+        .mapToObj(i -> names.equal(left.get(i), right.get(i)))
+        .toList();
   }
 
-  private List<SqlNode> turned(
+  /** The columns by which an edge names a vertex. */
+  private List<SqlNode> end(
       PatternLink link, TableDefinition edge, List<Integer> columns, ElementVariable vertex) {
-    List<SqlNode> result = new ArrayList<>();
-    List<SqlNode> key = key(vertex);
-    for (int i = 0; i < columns.size(); i++) {
-      result.add(names.equal(key.get(i), names.column(link.edge().name, edge, columns.get(i))));
-    }
-    return result;
+    List<ColumnDefinition> key = keyColumns(vertex);
+    return IntStream.range(0, columns.size())
+        .mapToObj(i ->
+            KeyEquality.referring(
+                names.column(link.edge().name, edge, columns.get(i)),
+                edge.columns().get(columns.get(i)),
+                key.get(i)))
+        .toList();
+  }
+
+  private List<ColumnDefinition> keyColumns(ElementVariable vertex) {
+    int position = binding.table(vertex);
+    TableDefinition table = tables.table(ElementKind.VERTEX, position);
+    return tables.key(ElementKind.VERTEX, position).stream().map(table.columns()::get).toList();
   }
 
   private List<SqlNode> key(ElementVariable vertex) {
-    int position = binding.table(vertex);
-    TableDefinition table = tables.table(ElementKind.VERTEX, position);
-    List<SqlNode> key = new ArrayList<>();
-    for (int column : tables.key(ElementKind.VERTEX, position)) {
-      key.add(names.column(vertex.name, table, column));
-    }
-    return key;
+    return keyColumns(vertex).stream()
+        .<SqlNode>map(column -> names.name(vertex.name, column.name()))
+        .toList();
+  }
+
+  /** A key column, for a comparison with a path's key. That is spelled as in the vertex's row. */
+  private SqlNode spelledKey(ElementVariable vertex, ColumnDefinition column) {
+    return KeyEquality.bytewise(names.name(vertex.name, column.name()), column);
   }
 
   /** A path between two vertices that are one row each is searched from both ends. */
@@ -298,7 +302,7 @@ final class JoinBlock {
           demands.column(new PathOutput.VertexKey(member.place(), member.hop(), table, i, type));
       on.add(
           names.equal(
-              names.column(element.name, definition, key.get(i)),
+              spelledKey(element, definition.columns().get(key.get(i))),
               names.name(link.pathAlias(), column)));
     }
     return on;
@@ -307,7 +311,7 @@ final class JoinBlock {
   private List<SqlNode> pathEnd(
       PatternLink link, ElementVariable vertex, boolean source, boolean vertexFirst) {
     List<SqlNode> result = new ArrayList<>();
-    List<SqlNode> key = key(vertex);
+    List<SqlNode> key = keyColumns(vertex).stream().map(each -> spelledKey(vertex, each)).toList();
     for (int i = 0; i < key.size(); i++) {
       SqlNode end =
           names.name(

@@ -378,6 +378,11 @@ public record DataType(
     return kind == TypeKind.CHAR || kind == TypeKind.VARCHAR || kind == TypeKind.JSON;
   }
 
+  /** Whether its collation can equate texts that have different bytes. */
+  public boolean hasNondeterministicCollation() {
+    return collation != null && !collation.deterministic();
+  }
+
   /** Whether the type is CHAR or VARCHAR. Unlike JSON, these are compared by their bytes. */
   public boolean isText() {
     return kind == TypeKind.CHAR || kind == TypeKind.VARCHAR;

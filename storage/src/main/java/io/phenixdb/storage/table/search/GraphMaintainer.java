@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -57,6 +58,9 @@ final class GraphMaintainer implements GraphIndex {
   private final List<VertexSide> vertexSides = new ArrayList<>();
   private final List<EdgeSide> edgeSides = new ArrayList<>();
   private final VertexDirectory directory;
+
+  /** Whether an edge can name a vertex by other bytes than those of its key. */
+  private final boolean convertsKeys;
 
   /** Identifies the directory without keeping it from the garbage collector. */
   private final Object vertexIdSpace = new Object();
@@ -97,6 +101,14 @@ final class GraphMaintainer implements GraphIndex {
               new LongAdder()));
     }
     this.directory = new VertexDirectory(vertexSides.size(), memory);
+    this.convertsKeys =
+        vertexSides.stream().anyMatch(side -> side.key().isCollated())
+            || IntStream.range(0, edgeSides.size())
+                .anyMatch(i -> !definition.hasExactEnds(i, catalog));
+  }
+
+  boolean convertsKeys() {
+    return convertsKeys;
   }
 
   private void check(Catalog catalog, EdgeTable edgeTable, List<Integer> columns, int vertexTable) {
@@ -234,9 +246,10 @@ final class GraphMaintainer implements GraphIndex {
     if (KeyColumns.anyNull(rows, columns, row)) {
       return -1;
     }
-    return vertexSides.get(vertexTable).key().singleLong()
+    KeyColumns key = vertexSides.get(vertexTable).key();
+    return key.singleLong()
         ? directory.intern(vertexTable, KeyColumns.longKey(rows, columns, row))
-        : directory.intern(vertexTable, KeyColumns.byteKey(rows, columns, row));
+        : directory.intern(vertexTable, key.byteKey(rows, columns, row));
   }
 
   /** The id at an end of an edge: that of the key in a row, or the one that stands for none. */
@@ -260,9 +273,10 @@ final class GraphMaintainer implements GraphIndex {
     if (KeyColumns.anyNull(rows, columns, row)) {
       return -1;
     }
-    return vertexSides.get(vertexTable).key().singleLong()
+    KeyColumns key = vertexSides.get(vertexTable).key();
+    return key.singleLong()
         ? directory.find(vertexTable, KeyColumns.longKey(rows, columns, row))
-        : directory.find(vertexTable, KeyColumns.byteKey(rows, columns, row));
+        : directory.find(vertexTable, key.byteKey(rows, columns, row));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.RowSource;
+import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.pgm.ActivationSpread;
 import io.phenixdb.storage.index.pgm.Adjacency;
@@ -173,6 +174,12 @@ final class GraphView implements GraphReader, GraphTopology {
         keys[i] = committed ? directory.longKey(vertices[i]) : (Long) own.localKey(vertices[i]);
       }
       return Batch.of(count, new LongColumn(key.types().getFirst(), keys, null, count));
+    }
+    if (key.isCollated()) {
+      long[] rowIds = new long[count];
+      vertexRows(vertices, count, rowIds);
+      int[] columns = graph.vertexSides().get(vertexTable).keyColumns();
+      return vertexReaders[vertexTable].peek(rowIds, count, columns, new ScanStatistics());
     }
     List<ColumnBuilder> builders = key.builders();
     for (int i = 0; i < count; i++) {
@@ -393,21 +400,26 @@ final class GraphView implements GraphReader, GraphTopology {
     return vertex >= 0 && isVisible(vertex) ? vertex : -1;
   }
 
-  /** The committed vertex with an encoded key, or -1 when there is none. */
-  int visibleVertex(int vertexTable, byte[] key) {
-    int vertex =
-        graph.vertexSides().get(vertexTable).key().singleLong()
-            ? directory.find(vertexTable, ByteBuffer.wrap(key).getLong())
-            : directory.find(vertexTable, new VertexKey(key));
+  /** The committed vertex with an {@link #encodedKey}, or -1 when there is none. */
+  int visibleVertex(int vertexTable, byte[] encoded) {
+    KeyColumns key = graph.vertexSides().get(vertexTable).key();
+    List<ColumnBuilder> builders = key.builders();
+    KeyColumns.append(builders, encoded);
+    int vertex = graph.find(vertexTable, KeyColumns.build(builders, 1), key.positions(), 0);
     return vertex >= 0 && vertex < own.committedLimit() && isVisible(vertex) ? vertex : -1;
   }
 
-  /** The key of a vertex as bytes, whatever its columns are; not to be written. */
+  /** The key of a visible vertex as bytes, whatever its columns are; not to be written. */
   byte[] encodedKey(int vertex) {
+    int table = vertexTable(vertex);
+    KeyColumns key = graph.vertexSides().get(table).key();
     boolean committed = vertex < own.committedLimit();
-    if (graph.vertexSides().get(vertexTable(vertex)).key().singleLong()) {
-      long key = committed ? directory.longKey(vertex) : (Long) own.localKey(vertex);
-      return ByteBuffer.allocate(Long.BYTES).putLong(key).array();
+    if (key.singleLong()) {
+      long value = committed ? directory.longKey(vertex) : (Long) own.localKey(vertex);
+      return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    }
+    if (key.isCollated()) {
+      return key.spelledKey(vertexKeys(table, new int[] {vertex}, 1), key.positions(), 0);
     }
     return committed ? directory.byteKey(vertex) : ((VertexKey) own.localKey(vertex)).bytes();
   }

@@ -7,26 +7,37 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeCollation;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.engine.SortKeys;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.VertexKey;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key columns of a vertex table, and keys as the vertex directory holds them: one column of
  * layout LONG as its long, anything else encoded as bytes (longs and doubles in 8 bytes, byte
- * strings behind their length). Immutable.
+ * strings after their length). Equal keys have one encoding: a text is padded as its key column
+ * pads it, and a nondeterministic collation replaces it with its sort key. Immutable.
  */
 final class KeyColumns {
   private final List<DataType> types;
   private final boolean singleLong;
   private final int[] positions;
+
+  /** Null unless a column has a nondeterministic collation. */
+  private final @Nullable SortKeys sortKeys;
 
   /**
    * Key columns of some types.
@@ -46,6 +57,17 @@ final class KeyColumns {
     }
     this.singleLong = types.size() == 1 && types.get(0).layout() == Layout.LONG;
     this.positions = IntStream.range(0, types.size()).toArray();
+    this.sortKeys =
+        types.stream().anyMatch(DataType::hasNondeterministicCollation)
+            ? ServiceLoader.load(SortKeys.class, KeyColumns.class.getClassLoader())
+                .findFirst()
+                .orElseThrow()
+            : null;
+  }
+
+  /** Whether an encoded key holds sort keys, so that only the vertex's row has its values. */
+  boolean isCollated() {
+    return sortKeys != null;
   }
 
   /** Where the columns are in a batch of keys alone: 0, 1 and so on. Not to be written. */
@@ -78,34 +100,57 @@ final class KeyColumns {
     return ((LongColumn) rows.column(columns[0])).get(row);
   }
 
-  /** The encoded key of a row. */
-  static VertexKey byteKey(Batch rows, int[] columns, int row) {
+  /** The encoded key that some columns of a row name. */
+  VertexKey byteKey(Batch rows, int[] columns, int row) {
+    return new VertexKey(encode(rows, columns, row, sortKeys));
+  }
+
+  /** The same with texts in the place of sort keys, which {@link #append} can read. */
+  byte[] spelledKey(Batch rows, int[] columns, int row) {
+    return encode(rows, columns, row, null);
+  }
+
+  private byte[] encode(Batch rows, int[] columns, int row, @Nullable SortKeys collating) {
+    byte[][] strings = new byte[columns.length][];
     int length = 0;
-    for (int column : columns) {
-      length +=
-          rows.column(column) instanceof BytesColumn bytes ? 4 + length(bytes, row) : Long.BYTES;
+    for (int i = 0; i < columns.length; i++) {
+      if (rows.column(columns[i]) instanceof BytesColumn bytes) {
+        strings[i] = string(bytes, row, types.get(i), collating);
+        length += Integer.BYTES + strings[i].length;
+      } else {
+        length += Long.BYTES;
+      }
     }
     ByteBuffer out = ByteBuffer.allocate(length);
-    for (int column : columns) {
-      switch (rows.column(column)) {
+    for (int i = 0; i < columns.length; i++) {
+      switch (rows.column(columns[i])) {
         case LongColumn longs -> out.putLong(longs.get(row));
         case DoubleColumn doubles -> out.putLong(Double.doubleToLongBits(doubles.get(row) + 0.0));
-        case BytesColumn bytes -> {
-          int keyLength = bytes.keyEnd(row) - bytes.start(row);
-          out.putInt(length(bytes, row));
-          out.put(bytes.bytes(), bytes.start(row), keyLength);
-          out.position(out.position() + length(bytes, row) - keyLength);
-        }
+        case BytesColumn _ -> out.putInt(strings[i].length).put(strings[i]);
         case VectorColumn vector -> throw new IllegalStateException(vector.type().toString());
         case ArrayColumn array -> throw new IllegalStateException(array.type().toString());
       }
     }
-    return new VertexKey(out.array());
+    return out.array();
   }
 
-  /** A NUMERIC is held with an empty tail, which is a zero byte, so that 1.0 names the vertex 1. */
-  private static int length(BytesColumn column, int row) {
-    return column.keyEnd(row) - column.start(row) + (column.type().extension() == null ? 0 : 1);
+  private static byte[] string(
+      BytesColumn column, int row, DataType type, @Nullable SortKeys collating) {
+    if (column.type().extension() != null) {
+      // A NUMERIC has an empty tail, which is a zero byte, so that 1.0 names the vertex 1.
+      int length = column.keyEnd(row) - column.start(row);
+      byte[] key = new byte[length + 1];
+      System.arraycopy(column.bytes(), column.start(row), key, 0, length);
+      return key;
+    }
+    if (collating != null
+        && type.collation() instanceof TypeCollation collation
+        && !collation.deterministic()) {
+      boolean padded = type.kind() == TypeKind.CHAR || column.type().kind() == TypeKind.CHAR;
+      byte[] text = padded ? PaddedTexts.unpadded(column, row) : column.get(row);
+      return collating.of(collation.locale(), new String(text, StandardCharsets.UTF_8));
+    }
+    return PaddedTexts.converted(column, row, type);
   }
 
   /** Compares encoded keys column by column; texts by their bytes. */

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.table.search;
 
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeCollation;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.spi.RowFeed;
 import io.phenixdb.storage.index.pgm.VertexDirectory;
@@ -41,10 +43,13 @@ final class SavedGraph {
 
   /** What must be the same for a saved graph to fit: tables, key columns and their types. */
   private byte[] kind() {
-    StringBuilder kind = new StringBuilder("PGM 2");
+    StringBuilder kind = new StringBuilder(graph.convertsKeys() ? "PGM 3" : "PGM 2");
     for (VertexSide side : graph.vertexSides()) {
       kind.append(" vertex ").append(side.definition().tableId());
       kind.append(side.definition().keyColumns()).append(side.key().types());
+      if (side.key().isCollated()) {
+        side.key().types().forEach(type -> kind.append(' ').append(equatingLocale(type)));
+      }
     }
     for (EdgeSide side : graph.edgeSides()) {
       kind.append(" edge ").append(side.definition().tableId());
@@ -54,6 +59,12 @@ final class SavedGraph {
       kind.append(side.definition().destinationVertexTable());
     }
     return kind.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String equatingLocale(DataType type) {
+    return type.collation() instanceof TypeCollation collation && !collation.deterministic()
+        ? collation.locale()
+        : "-";
   }
 
   /** The graph's tables, each once, in order of their ids. */

@@ -87,9 +87,10 @@ final class UncommittedGraph {
   }
 
   private Object key(int vertexTable, Batch rows, int[] columns, int row) {
-    return graph.vertexSides().get(vertexTable).key().singleLong()
+    KeyColumns key = graph.vertexSides().get(vertexTable).key();
+    return key.singleLong()
         ? (Object) KeyColumns.longKey(rows, columns, row)
-        : KeyColumns.byteKey(rows, columns, row);
+        : key.byteKey(rows, columns, row);
   }
 
   /** The id of the key in a row, committed or own, or -1. */

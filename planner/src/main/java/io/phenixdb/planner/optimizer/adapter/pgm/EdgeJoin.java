@@ -45,7 +45,8 @@ record EdgeJoin(
     }
     for (PropertyGraphDefinition graph : catalog.graphs().values()) {
       for (int i = 0; i < graph.edgeTables().size(); i++) {
-        if (graph.edgeTables().get(i).tableId() != path.table().id()) {
+        if (graph.edgeTables().get(i).tableId() != path.table().id()
+            || !graph.hasExactEnds(i, catalog)) {
           continue;
         }
         for (boolean outgoing : new boolean[] {true, false}) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
@@ -57,8 +58,12 @@ record JoinPattern(
    * without a row at one of its ends is in a join, but not in a graph: so each end needs a scan of
    * its vertex table or a foreign key.
    */
-  static @Nullable JoinPattern of(JoinTree joins, PropertyGraphDefinition graph) {
-    return new Reader(joins, graph).read();
+  static @Nullable JoinPattern of(JoinTree joins, PropertyGraphDefinition graph, Catalog catalog) {
+    JoinPattern pattern = new Reader(joins, graph).read();
+    return pattern != null
+            && pattern.edges.stream().allMatch(edge -> graph.hasExactEnds(edge.edgeTable, catalog))
+        ? pattern
+        : null;
   }
 
   /** Reads one tree of joins; used once. */

@@ -76,7 +76,7 @@ final class PatternCountRule extends RelOptRule {
       List<JoinTree> trees, PropertyGraphDefinition graph, RelMetadataQuery query) {
     List<JoinPattern> patterns = new ArrayList<>();
     for (JoinTree joins : trees) {
-      JoinPattern pattern = JoinPattern.of(joins, graph);
+      JoinPattern pattern = JoinPattern.of(joins, graph, context.catalog());
       if (pattern == null || PatternInputs.startsFromFew(pattern, joins, context, query)) {
         break;
       }

@@ -59,7 +59,7 @@ final class PatternMatchRule extends RelOptRule {
     }
     RelMetadataQuery query = call.getMetadataQuery();
     for (PropertyGraphDefinition graph : context.catalog().graphs().values()) {
-      JoinPattern pattern = JoinPattern.of(joins, graph);
+      JoinPattern pattern = JoinPattern.of(joins, graph, context.catalog());
       if (pattern != null
           && pattern.hasCycle()
           && !PatternInputs.startsFromFew(pattern, joins, context, query)) {

@@ -22,6 +22,7 @@ import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
@@ -181,8 +182,30 @@ public final class Alteration {
     CollatedReferences references = new CollatedReferences(scope);
     if (recollated) {
       references.follow(this);
+      scope.catalog().graphsOf(table.id()).forEach(this::renewIfRecollated);
     }
     return references.around(ownCommand(tag));
+  }
+
+  /** The collations of a graph's vertex keys decide which vertices its edges name. */
+  private void renewIfRecollated(PropertyGraphDefinition graph) {
+    boolean recollatedKey =
+        graph.vertexTables().stream()
+            .filter(vertices -> vertices.tableId() == table.id())
+            .flatMap(vertices -> vertices.keyColumns().stream().map(table.columns()::get))
+            .anyMatch(old ->
+                draft.columns.stream()
+                    .anyMatch(now ->
+                        now.id() == old.id() && !Objects.equals(now.collation(), old.collation())));
+    boolean replaced =
+        before.contains(new CatalogChange.DropGraph(graph.id()))
+            || after.stream()
+                .anyMatch(change ->
+                    change instanceof CatalogChange.CreateGraph create
+                        && create.graph().name().equals(graph.name()));
+    if (recollatedKey && !replaced) {
+      after.add(new CatalogChange.CreateGraph(graph.withId(scope.newId()), true));
+    }
   }
 
   private Command ownCommand(String tag) {
