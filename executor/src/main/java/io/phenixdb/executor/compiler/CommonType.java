@@ -22,6 +22,9 @@ final class CommonType {
     if (right.kind() == TypeKind.NULL || sameForm(left, right)) {
       return left;
     }
+    if (left.isText() && right.isText()) {
+      return DataType.VARCHAR;
+    }
     if (left.isNumeric() && right.isNumeric()) {
       if (left.layout() == Layout.DOUBLE || right.layout() == Layout.DOUBLE) {
         return DataType.DOUBLE;
@@ -63,7 +66,8 @@ final class CommonType {
     }
     boolean integers = integer(left) && integer(right);
     boolean text = left.isCharacter() && right.isCharacter();
-    return integers || (text && right.kind() != TypeKind.CHAR) || left.layout() == Layout.DOUBLE;
+    boolean padded = left.kind() == TypeKind.CHAR || right.kind() == TypeKind.CHAR;
+    return integers || (text && !padded) || left.layout() == Layout.DOUBLE;
   }
 
   private static boolean sameFields(DataType left, DataType right) {

@@ -111,7 +111,7 @@ public final class Columns {
     return Batch.of(size, columns);
   }
 
-  /** A plan calls a CHAR column VARCHAR, but its values must continue ignoring trailing blanks. */
+  /** During a rolling upgrade, fragments from release fa9bea57 call a CHAR column VARCHAR. */
   static DataType typeOfParts(DataType planned, ColumnVector[] parts) {
     return planned.kind() == TypeKind.VARCHAR
             && parts.length > 0

@@ -65,6 +65,6 @@ final class Comparisons {
     if (least == null) {
       throw new IllegalStateException("cannot compare " + left + " and " + right);
     }
-    return TypeMapping.expressionType(least);
+    return TypeMapping.dataType(least);
   }
 }

@@ -120,8 +120,8 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       return value;
     }
     RexNode operand = ((RexCall) value).getOperands().getFirst();
-    DataType from = TypeMapping.expressionType(operand.getType());
-    DataType to = TypeMapping.expressionType(value.getType());
+    DataType from = TypeMapping.dataType(operand.getType());
+    DataType to = TypeMapping.dataType(value.getType());
     return ValueForms.isWidening(from, to) && ValueForms.areAlike(from, to)
         ? withoutCasts(operand)
         : value;
@@ -174,8 +174,8 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       int position = from.indexOf(key.value());
       if (position >= 0
           && ValueForms.areAlike(
-              TypeMapping.expressionType(key.value().getType()),
-              TypeMapping.expressionType(to.get(position).getType()))) {
+              TypeMapping.dataType(key.value().getType()),
+              TypeMapping.dataType(to.get(position).getType()))) {
         all.add(key.with(to.get(position)));
       }
     }

@@ -36,7 +36,11 @@ final class LiteralLowering {
       return new Expression.Constant(
           String.valueOf(literal.getValue()).getBytes(StandardCharsets.UTF_8), DataType.VARCHAR);
     }
-    DataType target = TypeMapping.expressionType(type);
+    // Calcite's rules give plain strings the type CHAR. The binder's CHAR constants are calls.
+    DataType target =
+        type.getSqlTypeName() == SqlTypeName.CHAR && !literal.isNull()
+            ? DataType.VARCHAR
+            : TypeMapping.dataType(type);
     if (target.equals(DataType.JSONB) && !literal.isNull()) {
       // The text of the literal is as it was written.
       return new Expression.Cast(

@@ -15,7 +15,6 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -189,8 +188,7 @@ final class LookupJoin {
   private static boolean isLookedUpAsItIs(DataType value, DataType column) {
     return value.equals(column)
         || (value.layout() == Layout.LONG && Casts.isInteger(value) && Casts.isInteger(column))
-        || (value.isCharacter()
-            && (column.kind() == TypeKind.VARCHAR || column.kind() == TypeKind.CHAR));
+        || (value.isText() && value.kind() == column.kind());
   }
 
   private PhysicalPlan lookups(int key, @Nullable LookupIndex index, Values values, String remark) {

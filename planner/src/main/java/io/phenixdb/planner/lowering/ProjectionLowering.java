@@ -63,7 +63,7 @@ record ProjectionLowering(RelLowering lowering) {
     return project.expressions().stream().allMatch(Expression.Column.class::isInstance);
   }
 
-  /** Output columns have the types of the expressions behind them: CHAR columns keep theirs. */
+  /** Output columns have the types of the expressions behind them. */
   private static List<PlanColumn> typed(List<PlanColumn> columns, List<Expression> expressions) {
     List<PlanColumn> typed = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {

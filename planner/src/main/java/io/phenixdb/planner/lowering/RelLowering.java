@@ -131,7 +131,7 @@ public final class RelLowering implements PlanLowering {
       columns.add(
           new PlanColumn(
               field.getName(),
-              TypeMapping.expressionType(field.getType()),
+              TypeMapping.dataType(field.getType()),
               field.getType().isNullable()));
     }
     return columns;
@@ -278,7 +278,7 @@ public final class RelLowering implements PlanLowering {
   }
 
   private PhysicalPlan union(Union union) {
-    List<PlanColumn> columns = PlanLowering.mergedColumns(union);
+    List<PlanColumn> columns = columns(union.getRowType());
     List<PhysicalPlan> inputs = new ArrayList<>();
     for (RelNode input : union.getInputs()) {
       inputs.add(converted(lower(input), columns));
@@ -298,7 +298,7 @@ public final class RelLowering implements PlanLowering {
 
   private PhysicalPlan setOperation(
       List<RelNode> inputs, RelNode rel, boolean intersect, boolean all) {
-    List<PlanColumn> columns = PlanLowering.mergedColumns(rel);
+    List<PlanColumn> columns = columns(rel.getRowType());
     PhysicalPlan result = converted(lower(inputs.get(0)), columns);
     for (RelNode input : inputs.subList(1, inputs.size())) {
       result =
@@ -323,7 +323,7 @@ public final class RelLowering implements PlanLowering {
   }
 
   private PhysicalPlan values(Values values) {
-    List<PlanColumn> columns = PlanLowering.mergedColumns(values);
+    List<PlanColumn> columns = columns(values.getRowType());
     List<List<Expression>> rows = new ArrayList<>();
     for (List<RexLiteral> tuple : values.getTuples()) {
       List<Expression> row = new ArrayList<>();

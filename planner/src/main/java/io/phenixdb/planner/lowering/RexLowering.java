@@ -73,12 +73,7 @@ final class RexLowering {
   }
 
   private static DataType type(RexNode node) {
-    return TypeMapping.expressionType(node.getType());
-  }
-
-  /** A result of type CHAR stays one, so that its padding continues being ignored. */
-  private static DataType resultType(RexCall call) {
-    return TypeMapping.dataType(call.getType());
+    return TypeMapping.dataType(node.getType());
   }
 
   private Expression call(RexCall call) {
@@ -143,11 +138,11 @@ final class RexLowering {
   }
 
   private Expression function(ScalarFunction function, RexCall call) {
-    return new Expression.Call(function, operands(call), resultType(call));
+    return new Expression.Call(function, operands(call), type(call));
   }
 
   private Expression ofResultType(ScalarFunction function, RexCall call) {
-    DataType type = resultType(call);
+    DataType type = type(call);
     return new Expression.Call(
         function,
         operands(call).stream().map(operand -> cast(operand, type, false)).toList(),
@@ -209,7 +204,7 @@ final class RexLowering {
 
   private Expression choice(RexCall call) {
     List<Expression> operands = operands(call);
-    DataType type = resultType(call);
+    DataType type = type(call);
     List<Expression> conditions = new ArrayList<>();
     List<Expression> results = new ArrayList<>();
     for (int i = 0; i + 1 < operands.size(); i += 2) {

@@ -141,7 +141,7 @@ final class WindowLowering {
     }
     List<Integer> arguments = over.getOperands().stream().map(this::column).toList();
     WindowFunction function = WindowOperator.functionOf(over);
-    DataType type = TypeMapping.expressionType(over.getType());
+    DataType type = TypeMapping.dataType(over.getType());
     AggregateCall aggregate =
         function == WindowFunction.AGGREGATE
             ? new AggregateCall(

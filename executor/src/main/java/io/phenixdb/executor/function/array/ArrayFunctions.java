@@ -5,9 +5,11 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.PaddedTexts;
 
 /** Functions of arrays. */
 public final class ArrayFunctions {
@@ -21,6 +23,7 @@ public final class ArrayFunctions {
       case ARRAY_SLICE -> ArrayDimensions::slice;
       case ARRAY_FLATTENED -> ArrayDimensions::flattened;
       case ARRAY_MERGED -> ArrayDimensions::merged;
+      case ARRAY_UNPADDED -> ArrayFunctions::unpadded;
       case CARDINALITY ->
           args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
       case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
@@ -67,6 +70,21 @@ public final class ArrayFunctions {
 
   private static int end(Arguments args, int argument, int row) {
     return args.arrays(argument).offsets()[args.position(argument, row) + 1];
+  }
+
+  private static RowFunction unpadded(Arguments args) {
+    BytesColumn texts = (BytesColumn) args.arrays(0).elements();
+    return (row, out) -> {
+      for (int i = start(args, 0, row); i < end(args, 0, row); i++) {
+        if (texts.isNull(i)) {
+          out.elements().appendNull();
+        } else {
+          byte[] text = PaddedTexts.unpadded(texts, i);
+          out.elements().appendBytes(text, 0, text.length);
+        }
+      }
+      out.endArray();
+    };
   }
 
   private static RowFunction array(Arguments args) {

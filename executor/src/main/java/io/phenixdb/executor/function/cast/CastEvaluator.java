@@ -67,7 +67,7 @@ public final class CastEvaluator implements Evaluator {
           : Columns.broadcast(evaluate(ONE_ROW, context), size);
     }
     ColumnVector column = constant ? operand.single(context) : operand.evaluate(input, context);
-    // A column's values may be CHAR where its expression is not; their blanks are no text.
+    // Fragments from release fa9bea57 call a CHAR column VARCHAR.
     boolean filled = column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR;
     if (retype && !filled) {
       return Columns.retype(column, type);

@@ -31,7 +31,7 @@ final class ValueSlots {
 
   private int ownedChunks = 1;
 
-  /** The type of the input, which orders differently if it is CHAR where the plan has VARCHAR. */
+  /** The type of the input. Fragments from release fa9bea57 call a CHAR column VARCHAR. */
   private DataType storedType;
 
   private int[] chunkOfGroup = {};

@@ -69,7 +69,7 @@ public interface ValueOrder {
         a.bytes(), a.start(i), a.keyEnd(i), b.bytes(), b.start(j), b.keyEnd(j));
   }
 
-  /** Expressions have the type VARCHAR also where a column of theirs is a CHAR. */
+  /** Trailing blanks do not count if either text is a CHAR. */
   private static int compareTexts(BytesColumn a, int i, BytesColumn b, int j) {
     return a.type().kind() == TypeKind.CHAR || b.type().kind() == TypeKind.CHAR
         ? compareBlankPadded(a, i, b, j)

@@ -188,7 +188,8 @@ final class AggregateBinder {
           "JSON_OBJECTAGG" ->
           json("_OBJECT_OF", 2);
       case "ARRAY_AGG" -> plain(name, arguments, arrayType());
-      case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, arguments);
+      case "STRING_AGG" -> isBinary() ? joinedBytes() : plain(name, texts());
+      case "LISTAGG" -> plain(name, texts());
       case "MODE" ->
           plain(
               name, arguments.isEmpty() ? order.stream().map(OrderKey::value).toList() : arguments);
@@ -210,19 +211,24 @@ final class AggregateBinder {
   }
 
   /**
-   * PostgreSQL collects CHAR and VARCHAR values in arrays of these types. A VARCHAR without a
-   * length would be shown as TEXT, so it gets the largest one. Null for the declared result type.
+   * PostgreSQL collects VARCHAR values in an array of that type. A VARCHAR without a length would
+   * be shown as TEXT, so it gets the largest one. Null for the declared result type.
    */
   private @Nullable RelDataType arrayType() {
     DataType element =
         arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
     if (!binder.coercion().dialect().isPostgres()
-        || !Casts.isText(element)
+        || element.kind() != TypeKind.VARCHAR
         || element.precision() == DataType.UNBOUNDED) {
       return null;
     }
     DataType unlimited = DataType.varchar(Math.max(element.precision(), MAX_POSTGRES_LENGTH));
-    return make.arrayOf(make.type(element.kind() == TypeKind.CHAR ? element : unlimited, true));
+    return make.arrayOf(make.type(unlimited, true));
+  }
+
+  /** The arguments, with each CHAR as a text without its padding. */
+  private List<RexNode> texts() {
+    return arguments.stream().map(binder.coercion().padding()::asText).toList();
   }
 
   /** An aggregate of the registry, with another result type unless that is null. */

@@ -6,6 +6,7 @@ import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import io.phenixdb.parser.type.SearchTypeNameSpec;
+import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Coercion;
@@ -74,11 +75,18 @@ final class CastBinder {
             ? new IntervalTypeNameSpec(fields, fields.getParserPosition())
             : ((SqlDataTypeSpec) target).getTypeNameSpec();
     RexNode value = cast(cast.operand(0), name, cast.getKind() == SqlKind.SAFE_CAST, cast, scope);
+    coercion.padding().written(value, isTextName(name));
     return name instanceof ResolvedTypeName resolved
             && Collation.of(resolved.type()) instanceof Collation collation
             && collation.isLinguistic()
         ? make.collated(value, collation, false)
         : value;
+  }
+
+  private static boolean isTextName(SqlTypeNameSpec name) {
+    return name instanceof SqlCollectionTypeNameSpec array
+        ? isTextName(array.getElementTypeName())
+        : name instanceof TextTypeNameSpec;
   }
 
   private RexNode cast(

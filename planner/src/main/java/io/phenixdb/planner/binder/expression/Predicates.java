@@ -195,7 +195,10 @@ final class Predicates {
           left.getFirst(),
           comparison,
           all,
-          make.array(elements.getFirst().getType(), elements),
+          binder
+              .coercion()
+              .padding()
+              .written(make.array(elements.getFirst().getType(), elements), false),
           call);
     }
     left.forEach(each -> Expressions.repeatable(each, call));

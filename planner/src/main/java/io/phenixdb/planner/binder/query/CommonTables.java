@@ -11,7 +11,6 @@ import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.table.WorkingTable;
-import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
@@ -294,13 +293,13 @@ final class CommonTables {
       return RelOptUtil.createCastRel(part, like.getRowType(), true);
     }
 
-    /** Texts and decimals may grow with each step, so they have no limit. */
+    /** VARCHAR and DECIMAL values may grow with each step, so they have no limit. */
     private List<RelDataType> typesOf(RelNode rel) {
       Expressions make = queries.expressions().make();
       return rel.getRowType().getFieldList().stream()
           .map(field -> {
             DataType type = TypeMapping.dataType(field.getType());
-            return Casts.isText(type)
+            return type.kind() == TypeKind.VARCHAR
                 ? make.type(DataType.VARCHAR, true)
                 : type.kind() == TypeKind.DECIMAL
                     ? make.type(DataType.NUMERIC, true)

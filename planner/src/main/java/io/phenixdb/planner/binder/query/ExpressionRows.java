@@ -36,7 +36,7 @@ final class ExpressionRows extends AbstractRelNode implements PhenixRel {
   public PhysicalPlan lower(PlanLowering lowering) {
     return new PhysicalPlan.Values(
         rows.stream().map(row -> row.stream().map(lowering::expression).toList()).toList(),
-        PlanLowering.mergedColumns(this),
+        lowering.columns(getRowType()),
         lowering.notes(this));
   }
 }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Coercion {
   private final Expressions make;
   private final Literals literals;
+  private final BlankPadding padding;
   private final ParameterTypes parameters;
   private final Supplier<PlanningContext> context;
   private @Nullable ResolvedNames recorder;
@@ -51,6 +52,7 @@ public final class Coercion {
   public Coercion(Expressions make, ParameterTypes parameters, Supplier<PlanningContext> context) {
     this.make = make;
     this.literals = new Literals(make, () -> context.get().dialect());
+    this.padding = new BlankPadding(this, make);
     this.parameters = parameters;
     this.context = context;
   }
@@ -73,6 +75,11 @@ public final class Coercion {
   /** Makes numbers and intervals. */
   public Literals literals() {
     return literals;
+  }
+
+  /** Decides which trailing blanks count beside a CHAR. */
+  public BlankPadding padding() {
+    return padding;
   }
 
   /** Begins to record the types of literals, and the enumerations that become text. */
@@ -131,7 +138,8 @@ public final class Coercion {
       return literals.interval(text, untyped.place(), type.kind() == TypeKind.INTERVAL_MONTH);
     }
     boolean own = other instanceof ReferenceSqlType || Casts.isInterval(type);
-    return read(untyped, own ? other : make.type(unlimited(type, text), false), false);
+    RelDataType target = own ? other : make.type(unlimited(type, text), false);
+    return padding.written(read(untyped, target, false), false);
   }
 
   private static DataType unlimited(DataType type, @Nullable String text) {
@@ -161,10 +169,11 @@ public final class Coercion {
     String text = untyped.value();
     if (text == null) {
       int index = ((SqlDynamicParam) untyped.place()).getIndex();
+      // A client sends these as text.
       DataType wanted =
-          target instanceof ReferenceSqlType
+          target instanceof ReferenceSqlType || type.kind() == TypeKind.CHAR
               ? DataType.VARCHAR
-              : TypeMapping.expressionType(target);
+              : type;
       DataType decided = parameters.decide(index, wanted);
       RelDataType own = decided.equals(type) ? make.type(target, true) : make.type(decided, true);
       return convert(make.builder().makeDynamicParam(own, index), target, safe);

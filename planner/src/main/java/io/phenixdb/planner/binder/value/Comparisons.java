@@ -2,8 +2,6 @@ package io.phenixdb.planner.binder.value;
 
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
-import io.phenixdb.planner.catalog.builtin.TextFunction;
-import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
@@ -25,7 +23,6 @@ import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -157,7 +154,12 @@ public final class Comparisons {
           "use ~=, or compare their area, length or npoints");
     }
     if (first.equals(second) || (Casts.isText(first) && Casts.isText(second))) {
-      return padded(left, right);
+      return coercion.padding().compared(left, right);
+    }
+    if (BlankPadding.areArraysOfTexts(left, right)) {
+      Pair texts = coercion.padding().compared(left, right);
+      left = texts.left();
+      right = texts.right();
     }
     RexNode same = coercion.literals().exactly(right, first);
     if (same != null) {
@@ -214,42 +216,6 @@ public final class Comparisons {
     RelDataType type =
         Expressions.isFlexible(other) ? make.type(DataType.VARCHAR, true) : other.getType();
     return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
-  }
-
-  /** The blanks that pad a CHAR do not count, on either side. */
-  private Pair padded(RexNode left, RexNode right) {
-    boolean anyPadded =
-        typeOf(left).kind() == TypeKind.CHAR || typeOf(right).kind() == TypeKind.CHAR;
-    return anyPadded && !typeOf(left).equals(typeOf(right))
-        ? new Pair(trimmed(left), trimmed(right))
-        : new Pair(left, right);
-  }
-
-  /**
-   * PostgreSQL compares a VARCHAR as a CHAR, but not a TEXT, which is our VARCHAR without a length.
-   */
-  private boolean isComparedAsChar(DataType type) {
-    return coercion.dialect().isPostgres()
-        && type.kind() == TypeKind.VARCHAR
-        && type.precision() != DataType.UNBOUNDED;
-  }
-
-  private RexNode trimmed(RexNode value) {
-    if (value instanceof RexDynamicParam || isComparedAsChar(typeOf(value))) {
-      return make.builder()
-          .makeCall(new BuiltinOperator(TextFunction.TRIM_TRAILING, value.getType()), value);
-    }
-    String text = Untyped.valueOf(value);
-    if (text == null) {
-      return typeOf(value).kind() == TypeKind.CHAR
-          ? coercion.convert(value, DataType.VARCHAR)
-          : value;
-    }
-    int end = text.length();
-    while (end > 0 && text.charAt(end - 1) == ' ') {
-      end--;
-    }
-    return make.text(text.substring(0, end));
   }
 
   /**

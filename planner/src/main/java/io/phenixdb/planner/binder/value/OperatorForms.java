@@ -229,7 +229,7 @@ final class OperatorForms {
     Expressions make = functions.make();
     RexNode container = call.get(0);
     if (call.type(0).kind() == TypeKind.JSON) {
-      RexNode key = functions.coercion().typed(call.get(1));
+      RexNode key = functions.coercion().padding().asText(functions.coercion().typed(call.get(1)));
       if (!Casts.isText(typeOf(key)) && !Casts.isInteger(typeOf(key))) {
         throw StatementErrors.at(
             call.place(),

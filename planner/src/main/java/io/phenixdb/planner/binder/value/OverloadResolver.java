@@ -252,9 +252,11 @@ public final class OverloadResolver {
       Parameters parameters, List<RexNode> arguments, boolean read) {
     RelDataType common = null;
     List<RexNode> strings = new ArrayList<>();
+    boolean anyUntyped = false;
     for (int i = 0; i < arguments.size(); i++) {
       boolean array = parameters.type(i).equals(Parameters.ELEMENTS);
       if (array || parameters.type(i).equals(Parameters.ELEMENT)) {
+        anyUntyped |= Untyped.of(arguments.get(i)) != null;
         RelDataType known = CommonTypes.known(arguments.get(i));
         RelDataType type = known != null && array ? known.getComponentType() : known;
         if (type != null
@@ -278,23 +280,32 @@ public final class OverloadResolver {
               : SqlTypeUtil.isDecimal(common) ? make.type(DataType.NUMERIC, false) : common;
       common = Objects.requireNonNullElse(commonTypes.of(common, own), common);
     }
-    return SqlTypeUtil.isCharacter(common) && Casts.isText(TypeMapping.dataType(common))
+    // A literal or a parameter may be longer than the CHAR beside it.
+    boolean padded = TypeMapping.dataType(common).kind() == TypeKind.CHAR && !anyUntyped;
+    return SqlTypeUtil.isCharacter(common) && Casts.isText(TypeMapping.dataType(common)) && !padded
         ? make.type(DataType.VARCHAR, false)
         : common;
+  }
+
+  /** An argument for ELEMENT or ELEMENTS, without the blanks that do not count beside a CHAR. */
+  private RexNode besideChar(RexNode argument, RelDataType wanted, List<RexNode> all) {
+    DataType type = TypeMapping.dataType(wanted);
+    boolean text = Objects.requireNonNullElse(type.component(), type).kind() == TypeKind.VARCHAR;
+    return text && all.stream().anyMatch(BlankPadding::isPadded)
+        ? coercion.padding().besideChar(coercion.like(argument, wanted))
+        : argument;
   }
 
   private RexNode pass(
       RexNode argument, DataType parameter, @Nullable RelDataType element, List<RexNode> all) {
     DataType given = typeOf(argument);
     if (parameter.equals(Parameters.ELEMENTS)) {
-      return coercion.convert(argument, make.arrayOf(Objects.requireNonNull(element)));
+      RelDataType wanted = make.arrayOf(Objects.requireNonNull(element));
+      return coercion.convert(besideChar(argument, wanted, all), wanted);
     }
     if (parameter.equals(Parameters.ELEMENT)) {
       RelDataType wanted = Objects.requireNonNull(element);
-      // An element is stored as it is, so the padding of a CHAR must go first.
-      return given.kind() == TypeKind.CHAR
-          ? coercion.convert(argument, wanted)
-          : converted(argument, wanted);
+      return converted(besideChar(argument, wanted, all), wanted);
     }
     if (given.kind() != TypeKind.NULL && belongs(given, parameter)) {
       return argument;

@@ -96,7 +96,7 @@ final class ResultTypes {
       case ARRAY_OF_FIRST ->
           make.arrayOf(
               Expressions.isFlexible(arguments.getFirst())
-                      || Casts.isText(typeOf(arguments.getFirst()))
+                      || typeOf(arguments.getFirst()).kind() == TypeKind.VARCHAR
                   ? type(DataType.VARCHAR)
                   : types.getFirst());
       case LABEL -> enumeration();

@@ -38,8 +38,8 @@ public final class Rows {
     List<RexNode> typed = values.stream().map(coercion::typed).toList();
     List<RowType.Field> fields =
         IntStream.range(0, typed.size())
-            .mapToObj(i ->
-                new RowType.Field(names.get(i), TypeMapping.expressionType(typed.get(i).getType())))
+            .mapToObj(
+                i -> new RowType.Field(names.get(i), TypeMapping.dataType(typed.get(i).getType())))
             .toList();
     return make.call(
         RowValueFunction.ROW, make.type(DataType.of(RowType.of(fields)), false), typed);

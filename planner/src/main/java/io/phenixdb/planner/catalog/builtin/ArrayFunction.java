@@ -32,6 +32,8 @@ public enum ArrayFunction implements ScalarFunction {
   ARRAY_SET_BLOCK(operator().seesNulls()),
   /** The elements of the last dimension, as one array. */
   ARRAY_FLATTENED(Declaration.operator()),
+  /** An array of texts, each without its trailing blanks. */
+  ARRAY_UNPADDED(Declaration.operator()),
   /** The elements of the arrays in an array; NULL if there are none. */
   ARRAY_MERGED(Declaration.operator().nullable()),
   CARDINALITY(takes(ANY_ARRAY).gives(INTEGER).or(takes(ANY_VECTOR).gives(INTEGER))),

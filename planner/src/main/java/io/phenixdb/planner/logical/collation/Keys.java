@@ -62,7 +62,7 @@ record Keys(ExpressionBuilder builder) {
     }
     RowType keyed =
         RowType.ofTypes(
-            fields.stream().map(field -> TypeMapping.expressionType(field.getType())).toList());
+            fields.stream().map(field -> TypeMapping.dataType(field.getType())).toList());
     RelDataType type = type(DataType.of(keyed), row.getType().isNullable());
     RexNode keys = call(RowValueFunction.ROW, type, fields);
     return type.isNullable()

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.logical.convention;
 
-import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -46,18 +45,4 @@ public interface PlanLowering {
 
   /** The estimates of a relational expression with some remarks. */
   PlanNotes notes(RelNode rel, String... remarks);
-
-  /**
-   * The columns of a set operation or of VALUES. A CHAR stays one, so that its padding continues
-   * being ignored.
-   */
-  static List<PlanColumn> mergedColumns(RelNode rel) {
-    return rel.getRowType().getFieldList().stream()
-        .map(field ->
-            new PlanColumn(
-                field.getName(),
-                TypeMapping.dataType(field.getType()),
-                field.getType().isNullable()))
-        .toList();
-  }
 }

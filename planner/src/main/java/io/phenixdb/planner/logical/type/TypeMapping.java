@@ -75,15 +75,6 @@ public final class TypeMapping {
   }
 
   /**
-   * The type of an expression's value: a character literal or expression of fixed length is plain
-   * text, without padding.
-   */
-  public static DataType expressionType(RelDataType type) {
-    DataType mapped = dataType(type);
-    return mapped.kind() == TypeKind.CHAR ? DataType.VARCHAR : mapped;
-  }
-
-  /**
    * The type as which a text or parameter beside a vector is read: the vector's own, but not
    * rounded where that has small integers.
    */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering.distribute;
 
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LockFunction;
@@ -46,6 +47,7 @@ public final class ShardSafety {
     return switch (function) {
       case SessionFunction _, CatalogFunction _, LockFunction _, InterpretedFunction _ -> false;
       case SearchFunction.EMBED, SearchFunction.EMBED_LATER -> false; // A node may lack the model.
+      case ArrayFunction.ARRAY_UNPADDED -> false; // Nodes of release fa9bea57 lack it.
       default -> function instanceof Enum<?> && function.isSteadyFor(Stability.SESSION);
     };
   }

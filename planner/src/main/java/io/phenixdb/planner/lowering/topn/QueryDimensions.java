@@ -59,7 +59,7 @@ final class QueryDimensions {
       return null;
     }
     VectorElement element = TypeMapping.dataType(column.getType()).element();
-    DataType open = TypeMapping.expressionType(cast.getType());
+    DataType open = TypeMapping.dataType(cast.getType());
     return (element == VectorElement.FLOAT32 && open.is(ExtendedKind.VECTOR))
             || (element == VectorElement.FLOAT16 && open.is(ExtendedKind.HALFVEC))
         ? column

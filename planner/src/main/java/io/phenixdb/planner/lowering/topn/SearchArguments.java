@@ -153,8 +153,7 @@ final class SearchArguments extends RexShuttle {
       RexNode argument = operands.get(i);
       if (isParameter(argument)) {
         RexNode first =
-            firstOfType.computeIfAbsent(
-                TypeMapping.expressionType(argument.getType()), _ -> argument);
+            firstOfType.computeIfAbsent(TypeMapping.dataType(argument.getType()), _ -> argument);
         if (first.equals(argument)) {
           return call;
         }

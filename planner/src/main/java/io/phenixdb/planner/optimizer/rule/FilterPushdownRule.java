@@ -8,7 +8,6 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.ValueForms;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -94,10 +93,10 @@ final class FilterPushdownRule extends RelOptRule {
   /** Only a comparison is sure to treat equal keys alike, such as the numbers 1.0 and 1.00. */
   private static boolean keepsPartitions(RexNode term, Project project, int field) {
     RexNode key = project.getProjects().get(field);
-    DataType type = TypeMapping.expressionType(key.getType());
+    DataType type = TypeMapping.dataType(key.getType());
     return RexUtil.isDeterministic(key)
         && Rewrites.isPartitionKey(project, key)
-        && (Casts.isInteger(type) || type.kind() == TypeKind.VARCHAR || isLeakproof(term));
+        && (Casts.isInteger(type) || type.isText() || isLeakproof(term));
   }
 
   /** Whether an expression reveals nothing of a row by an error or a side effect. */
@@ -113,8 +112,8 @@ final class FilterPushdownRule extends RelOptRule {
     }
     if (ConversionOperator.isConversion(call)) {
       return ValueForms.isWidening(
-          TypeMapping.expressionType(operands.getFirst().getType()),
-          TypeMapping.expressionType(call.getType()));
+          TypeMapping.dataType(operands.getFirst().getType()),
+          TypeMapping.dataType(call.getType()));
     }
     return call.isA(LEAKPROOF);
   }

@@ -157,7 +157,7 @@ public final class LazySubqueries extends RexShuttle {
   /** The array is computed once, on first use. It is sorted for a binary search. */
   private RexNode inArray(RexSubQuery subquery) {
     RelDataType element = subquery.rel.getRowType().getFieldList().getFirst().getType();
-    RelDataType type = types.of(DataType.array(TypeMapping.expressionType(element)), true);
+    RelDataType type = types.of(DataType.array(TypeMapping.dataType(element)), true);
     AggregateCall all =
         AggregateOperator.call(AggregateFunction.ARRAY_AGG, type, List.of(0))
             .withCollation(RelCollations.of(0));

@@ -54,7 +54,7 @@ final class PerRowValues {
                 new Expression.ScalarSubquery(plan, type),
                 new Expression.Constant(table.getBytes(StandardCharsets.UTF_8), DataType.VARCHAR)));
     for (RelDataTypeField field : row.getFieldList()) {
-      DataType own = TypeMapping.expressionType(field.getType());
+      DataType own = TypeMapping.dataType(field.getType());
       // A row that is being written has no pseudo-columns yet.
       boolean pseudo = HiddenColumns.PSEUDO_COLUMNS.stream().anyMatch(field.getName()::startsWith);
       arguments.add(

@@ -80,7 +80,7 @@ final class ResultColumns {
               ? plan.columns().get(i).type()
               : shownType(declared) instanceof DataType shown
                   ? shown
-                  : TypeMapping.expressionType(declared);
+                  : TypeMapping.dataType(declared);
       BoundQuery.Output output = query.columns().get(i);
       if (output.origin() == null
           && type.equals(DataType.array(DataType.BIGINT))
@@ -106,11 +106,7 @@ final class ResultColumns {
     TableDefinition table = catalog.table(new QualifiedName(origin.schema(), origin.table()));
     int ordinal = table == null ? -1 : table.columnOrdinal(origin.column());
     ColumnDefinition column = table == null || ordinal < 0 ? null : table.columns().get(ordinal);
-    /* Expressions are plain texts: the blanks of a CHAR belong to its column. */
-    boolean declared =
-        column != null
-            && (type.kind() == column.type().kind()
-                || (column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR));
+    boolean declared = column != null && type.kind() == column.type().kind();
     return new PlannedStatement.ResultColumn(
         output.name(),
         column != null && declared ? column.type() : type,

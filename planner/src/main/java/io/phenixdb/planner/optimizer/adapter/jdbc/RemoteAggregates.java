@@ -58,7 +58,7 @@ final class RemoteAggregates {
   }
 
   private @Nullable Term result(AggregateCall call) {
-    DataType type = TypeMapping.expressionType(call.getType());
+    DataType type = TypeMapping.dataType(call.getType());
     AggregateFunction function =
         AggregateOperator.functionOf(call.getAggregation(), call.getArgList().size());
     if (function == AggregateFunction.COUNT_ROWS) {

@@ -120,7 +120,7 @@ final class RemoteSelects {
             isSelfContained(expression)
                 ? new TermTranslator(input, parameters).value(lowering.expression(expression))
                 : null;
-        DataType type = TypeMapping.expressionType(expression.getType());
+        DataType type = TypeMapping.dataType(expression.getType());
         columns.add(
             term == null
                 ? null

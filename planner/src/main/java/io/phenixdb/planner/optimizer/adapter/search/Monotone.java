@@ -134,7 +134,7 @@ public record Monotone(RexNode operand, boolean increasing, OfNull ofNull) {
   }
 
   private static boolean isNumber(RexNode node) {
-    DataType type = TypeMapping.expressionType(node.getType());
+    DataType type = TypeMapping.dataType(node.getType());
     return type.isNumeric() || type.is(ExtendedKind.NUMERIC);
   }
 

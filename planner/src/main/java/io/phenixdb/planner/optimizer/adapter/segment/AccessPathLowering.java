@@ -288,9 +288,9 @@ final class AccessPathLowering {
    */
   boolean sameLayout(int field, RexNode constant) {
     DataType column = path.table().columns().get(field).type();
-    DataType value = TypeMapping.expressionType(constant.getType());
+    DataType value = TypeMapping.dataType(constant.getType());
     if (column.isCharacter()) {
-      return value.isCharacter() && column.kind() != TypeKind.CHAR;
+      return value.isCharacter() && value.kind() != TypeKind.CHAR && column.kind() != TypeKind.CHAR;
     }
     return switch (column.kind()) {
       case TINYINT, SMALLINT, INTEGER, BIGINT ->
@@ -327,7 +327,7 @@ final class AccessPathLowering {
   /** Whether a column of type CHAR is compared with a text, which may lack its blanks. */
   private boolean isPadded(int field, RexNode constant) {
     return path.table().columns().get(field).type().kind() == TypeKind.CHAR
-        && TypeMapping.expressionType(constant.getType()).isCharacter();
+        && TypeMapping.dataType(constant.getType()).isCharacter();
   }
 
   private Expression padded(Expression text, int field) {

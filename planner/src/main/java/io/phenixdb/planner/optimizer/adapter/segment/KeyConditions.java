@@ -212,11 +212,8 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
       case Expression.Call trim
           when trim.function() == TextFunction.TRIM_TRAILING
               && trim.arguments().size() == 1
-              && trim.arguments().getFirst() instanceof Expression.Column padded
-              && position(padded) >= 0
-              && table.columns().get(padded.index()).type() instanceof DataType type
-              && type.kind() == TypeKind.CHAR ->
-          new Expression.Column(padded.index(), type);
+              && trim.arguments().getFirst().type().kind() == TypeKind.CHAR ->
+          column(trim.arguments().getFirst());
       default -> null;
     };
   }
