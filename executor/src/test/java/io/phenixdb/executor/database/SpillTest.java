@@ -120,6 +120,11 @@ class SpillTest {
         "SELECT k, COUNT(DISTINCT s), LISTAGG(s, ',') WITHIN GROUP (ORDER BY s, id) FROM a GROUP BY k",
         "SELECT s, k, GROUPING(s, k), COUNT(*), SUM(f) FROM a GROUP BY ROLLUP (s, k)",
         "SELECT DISTINCT k, s, d FROM a",
+        "SELECT x.id, LENGTH(x.c), y.n FROM (SELECT id, CAST(s AS CHAR(12)) AS c FROM a GROUP BY 1, 2) x"
+            + " JOIN (SELECT k, CAST(s AS CHAR(12)) AS c, COUNT(*) AS n FROM b GROUP BY 1, 2) y"
+            + " ON x.c = y.c AND x.id = y.k",
+        "SELECT id, c || '.', LENGTH(LAG(c) OVER (PARTITION BY k ORDER BY id))"
+            + " FROM (SELECT id, k, CAST(s AS CHAR(12)) AS c FROM a) x",
         "SELECT k, s FROM a UNION SELECT k, s FROM b",
         "SELECT k, s FROM a INTERSECT SELECT k, s FROM b",
         "SELECT k, s FROM a EXCEPT SELECT k, s FROM b",
