@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class EmbeddedSourcesTest {
@@ -53,6 +56,43 @@ class EmbeddedSourcesTest {
         "key (id) = (10): only in the target",
         "table post, row (author, body) = (1, a): missing in the target");
     migrator.fails("copy", "already has a table");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"STRING", "", "JSON", "REAL", "NUMERIC", "DATETIME"})
+  void aNumberAmongStringsGetsSqlitesTextWithAllOfItsDigits(String type) throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            """
+            CREATE TABLE t (id INTEGER PRIMARY KEY, v %s);
+            INSERT INTO t (v) VALUES ('dark'), (1700000000.25), (0.0001), (-1.5e-7), (1e100), (0.1 + 0.2),
+              (1700000000.123456), (-9e999)\
+            """
+                .formatted(type));
+    String options = List.of("STRING", "", "JSON").contains(type) ? "" : "--as-text t.v";
+    migrator.succeeds(options, "no differences");
+    assertEquals(
+        "[dark 1700000000.25 0.0001 -1.5e-07 1.0e+100 0.30000000000000004 1700000000.123456 -Inf]",
+        query(migrator.target(), "SELECT string_agg(v, ' ' ORDER BY id) FROM t"));
+    execute(migrator.target(), "UPDATE t SET v = '1.70000000025E9' WHERE id = 2");
+    migrator.fails("verify " + options, "key (id) = (2)");
+  }
+
+  @Test
+  void numbersKeepTheirValuesInAnyColumn() throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            """
+            CREATE TABLE t (id INTEGER PRIMARY KEY, loose, n NUMERIC, r REAL);
+            INSERT INTO t VALUES (1, 9007199254740993, 9007199254740993, 1700000000.25), (2, 'x', 1700000000.25, NULL),
+              (3, 2e9, 0.00025, NULL)\
+            """);
+    migrator.succeeds("", "no differences");
+    assertEquals(
+        "[9007199254740993, 9007199254740993, true][x, 1700000000.25, null][2000000000.0, 0.00025, null]",
+        query(migrator.target(), "SELECT loose, n, r = 1700000000.25 FROM t ORDER BY id"));
   }
 
   @Test

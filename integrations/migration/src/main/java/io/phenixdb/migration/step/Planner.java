@@ -227,7 +227,7 @@ final class Planner {
     }
     boolean accepted = acceptedTypes.computeIfAbsent(column.type().sql(), this::accepts);
     if (options.asText().contains(name)) {
-      return column.withType(column.type().asText());
+      return column.withType(schema.typedValues() ? Column.Type.TEXT : column.type().asText());
     }
     if (accepted && !KEPT_AS_TEXT.matcher(column.type().sql()).matches()) {
       return column;

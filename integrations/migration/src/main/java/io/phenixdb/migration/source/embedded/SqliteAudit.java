@@ -37,9 +37,11 @@ final class SqliteAudit extends EmbeddedAudit {
           case "time" -> withFraction("time");
           case "timestamp" -> withFraction("datetime");
           case "text" ->
-              column.type().kind() == ValueKind.EXACT
-                  ? "CASE typeof(%1$s) WHEN 'blob' THEN CAST(%1$s AS TEXT) END"
-                  : "NULL";
+              "CASE typeof(%1$s) WHEN 'real' THEN "
+                  + SqliteReals.TEXT
+                  + (column.type().kind() == ValueKind.EXACT
+                      ? " WHEN 'blob' THEN CAST(%1$s AS TEXT) END"
+                      : " END");
           default -> "NULL";
         };
     return "coalesce(" + converted + ", %1$s)";

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class SqliteCatalog {
   private final SqlConnection connection;
   private final ForeignSql foreign = new ForeignSql(ForeignSql.Dialect.SQLITE, "main");
-  private final Schema schema = new Schema();
+  private final Schema schema = new Schema(/* typedValues= */ true);
   private final List<Definition> definitions = schema.definitions();
 
   SqliteCatalog(SqlConnection connection) {

@@ -99,10 +99,17 @@ public final class SqliteSource extends EmbeddedSource {
       return connection.row(sql.formatted(quote(column.sourceName()), from(table)));
     }
 
-    /** The driver would replace invalid bytes of a string, so strings come as marked bytes. */
+    /**
+     * The driver would replace invalid bytes of a string, so strings come as marked bytes. So do
+     * the numbers that become strings.
+     */
     @Override
     protected String select(Column column) {
-      return "CASE typeof(%1$s) WHEN 'text' THEN 't' || hex(%1$s) ELSE %1$s END"
+      String real =
+          column.type().sql().equals("text") ? "'t' || hex(" + SqliteReals.TEXT + ")" : "%1$s";
+      return ("CASE typeof(%1$s) WHEN 'text' THEN 't' || hex(%1$s) WHEN 'real' THEN "
+              + real
+              + " ELSE %1$s END")
           .formatted(quote(column.sourceName()));
     }
 
