@@ -186,7 +186,9 @@ class BinaryLogSourcesTest {
             GRANT REPLICATION SLAVE, REPLICATION CLIENT, RELOAD ON *.* TO mover@localhost\
             """);
     Migrator migrator =
-        new Migrator(root.source().replace("root", "mover&password=of-mover"), root.target());
+        new Migrator(
+            root.source().replace("root", "mover&password=of-mover&sslMode=PREFERRED"),
+            root.target());
     migrator.succeeds("copy", "cutover is not: the user lacks the privilege SUPER");
     migrator.fails("cutover", "log_bin_trust_function_creators");
     execute(root.source(), "SET GLOBAL log_bin_trust_function_creators = ON");

@@ -11,10 +11,10 @@ import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.source.ServerAddress;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -22,6 +22,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +64,7 @@ final class BinlogEvents implements AutoCloseable {
     client.setKeepAlive(false);
     client.setHeartbeatInterval(HEARTBEAT_MILLIS);
     client.setNetWriteTimeout(NET_WRITE_SECONDS);
-    client.setSSLMode(sslMode(properties));
+    protect(MySqlLogin.of(address).tls(), server.getHost());
     client.setSocketFactory(() -> {
       Socket socket = new Socket();
       socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
@@ -73,17 +76,33 @@ final class BinlogEvents implements AutoCloseable {
     receiver = Thread.ofPlatform().daemon().name("binlog").start(this::receive);
   }
 
-  private static SSLMode sslMode(Map<String, String> properties) {
-    String legacy = properties.getOrDefault("useSsl", properties.getOrDefault("useSSL", "false"));
-    String mode =
-        properties.getOrDefault("sslMode", legacy.equals("true") ? "verify-full" : "disable");
-    return switch (mode.toLowerCase(Locale.ROOT).replace('_', '-')) {
-      case "disable", "disabled", "false" -> SSLMode.DISABLED;
-      case "preferred" -> SSLMode.PREFERRED;
-      case "trust", "required" -> SSLMode.REQUIRED;
-      case "verify-ca" -> SSLMode.VERIFY_CA;
-      default -> SSLMode.VERIFY_IDENTITY;
-    };
+  /** The library's own verification knows only the certificates of the JVM. */
+  private void protect(TlsOptions tls, String host) {
+    TlsOptions.Mode mode = tls.effectiveMode();
+    client.setSSLMode(
+        switch (mode) {
+          case DISABLED -> SSLMode.DISABLED;
+          case PREFERRED -> SSLMode.PREFERRED;
+          case REQUIRED -> SSLMode.REQUIRED;
+          case VERIFY_CA, VERIFY_IDENTITY -> SSLMode.VERIFY_CA;
+        });
+    if (!mode.verifies()) {
+      return;
+    }
+    SSLSocketFactory sockets = tls.trusted().context().getSocketFactory();
+    client.setSslSocketFactory(plain -> {
+      try {
+        SSLSocket socket = (SSLSocket) sockets.createSocket(plain, host, plain.getPort(), true);
+        if (mode == TlsOptions.Mode.VERIFY_IDENTITY) {
+          SSLParameters parameters = socket.getSSLParameters();
+          parameters.setEndpointIdentificationAlgorithm("HTTPS");
+          socket.setSSLParameters(parameters);
+        }
+        return socket;
+      } catch (IOException e) {
+        throw new SocketException(e);
+      }
+    });
   }
 
   private static EventDeserializer deserializer() {

@@ -18,8 +18,6 @@ import io.phenixdb.migration.source.Snapshot;
 import io.phenixdb.migration.source.Source;
 import io.phenixdb.migration.source.Standby;
 import io.phenixdb.migration.source.TableDefinitions;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,45 +90,13 @@ public final class MySqlSource implements Source {
                 "socketTimeout",
                 Long.toString(timeout.toMillis())));
     BULK_OPTIONS.forEach(option -> properties.put(option, "false"));
-    String url = driverUrl();
     try {
       return new SqlConnection(
-          logIn(url, properties), SETTINGS, "USE " + quote(address.database()));
+          MySqlLogin.of(address).open(properties), SETTINGS, "USE " + quote(address.database()));
     } catch (SQLException e) {
       throw new MigrationException(
           "cannot connect to the source " + address + ": " + MigrationException.reason(e), e);
     }
-  }
-
-  /**
-   * MySQL's first login with a password needs TLS, which its own clients use unless told otherwise.
-   */
-  private static Connection logIn(String url, Properties properties) throws SQLException {
-    try {
-      return DriverManager.getConnection(url, properties);
-    } catch (SQLException e) {
-      if (!String.valueOf(e.getMessage()).contains("RSA public key")
-          || properties.putIfAbsent("sslMode", "trust") != null) {
-        throw e;
-      }
-      return DriverManager.getConnection(url, properties);
-    }
-  }
-
-  private String driverUrl() {
-    for (String scheme : List.of("mariadb", "mysql")) {
-      String url = "jdbc:" + scheme + "://" + address.hosts() + "/";
-      try {
-        DriverManager.getDriver(url);
-        return url;
-      } catch (SQLException _) {
-        // The other driver may be there.
-      }
-    }
-    throw new MigrationException(
-        "MySQL and MariaDB need a JDBC driver, which PhenixDB does not include because of its license."
-            + " Put the jar of MariaDB Connector/J (org.mariadb.jdbc:mariadb-java-client) or of MySQL"
-            + " Connector/J into the folder extensions/ beside ./phenix.");
   }
 
   @Override
