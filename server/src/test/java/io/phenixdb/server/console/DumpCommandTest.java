@@ -89,6 +89,16 @@ class DumpCommandTest {
   }
 
   @Test
+  void constraintsThatAreNotValidFollowTheRows() throws IOException {
+    String source = folder.resolve("source").toString();
+    String target = folder.resolve("target").toString();
+    Path file = folder.resolve("dump.sql");
+    out(source, "-e", script("not-valid.sql"), "-e", ".dump > " + file);
+    out(target, "-f", file.toString());
+    assertEquals(Files.readString(file), out(target, "-e", ".dump"));
+  }
+
+  @Test
   void extendedValuesComeBackExactly() {
     String source = folder.resolve("source").toString();
     String target = folder.resolve("target").toString();

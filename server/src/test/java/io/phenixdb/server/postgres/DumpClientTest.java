@@ -148,6 +148,22 @@ class DumpClientTest {
   }
 
   @Test
+  void constraintsThatAreNotValidFollowTheRows() throws Exception {
+    assertEquals("", psql(source, resource("not-valid.sql")));
+    assertEquals("", psql(target, dump(source)));
+    String questions =
+        """
+        SELECT * FROM stock ORDER BY n;
+        SELECT * FROM moved;
+        SELECT * FROM kept ORDER BY n;
+        SELECT conname, convalidated, connoinherit FROM pg_constraint ORDER BY 1, 2;
+        """;
+    String answers = programs(source).run(questions, "psql", "-XAt");
+    assertTrue(answers.contains("positive|f|f") && answers.contains("sane|t|f"), answers);
+    assertEquals(answers, programs(target).run(questions, "psql", "-XAt"));
+  }
+
+  @Test
   void everyKindOfPrivilegeIsRestored() throws Exception {
     for (RunningServer server : List.of(source, target)) {
       server.run(

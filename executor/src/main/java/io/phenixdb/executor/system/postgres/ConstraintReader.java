@@ -75,7 +75,7 @@ final class ConstraintReader {
   }
 
   private void check(TableDefinition table, CheckDefinition check) {
-    add(table, check.name(), TableConstraint.CHECK, List.of(), null, null, check.sql());
+    add(table, check.name(), TableConstraint.CHECK, List.of(), null, null, check);
   }
 
   private void add(
@@ -85,11 +85,11 @@ final class ConstraintReader {
       List<Integer> columns,
       @Nullable TableIndex index,
       @Nullable ForeignKeyDefinition foreign,
-      @Nullable String condition) {
+      @Nullable CheckDefinition check) {
     NamedObject.Kind named =
         foreign != null
             ? NamedObject.Kind.FOREIGN_KEY
-            : condition != null ? NamedObject.Kind.CHECK : NamedObject.Kind.KEY;
+            : check != null ? NamedObject.Kind.CHECK : NamedObject.Kind.KEY;
     constraints.add(
         new TableConstraint(
             objects.directory().oid(named, table.id(), name),
@@ -102,7 +102,7 @@ final class ConstraintReader {
             index,
             foreign,
             foreign == null ? null : catalog.table(foreign.referencedTableId()),
-            condition));
+            check));
   }
 
   private void check(TypeDefinition domain, CheckDefinition check) {
@@ -118,7 +118,7 @@ final class ConstraintReader {
             null,
             null,
             null,
-            check.sql()));
+            check));
   }
 
   /** The unique index over some columns of a table, in whatever order. */

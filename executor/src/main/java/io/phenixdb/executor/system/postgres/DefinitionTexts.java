@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -38,17 +39,7 @@ final class DefinitionTexts {
   static String constraint(TableConstraint constraint, boolean pretty, ObjectNaming naming) {
     TableDefinition table = constraint.table();
     return switch (constraint.kind()) {
-      case TableConstraint.CHECK ->
-          pretty
-              ? "CHECK (" + constraint.condition() + ")"
-              : "CHECK ("
-                  + enclosed(
-                      PostgresText.expression(
-                          Objects.requireNonNull(constraint.condition()),
-                          constraint.table() == null
-                              ? naming
-                              : new TableNaming(naming, constraint.table())))
-                  + (constraint.isValid() ? ")" : ") NOT VALID");
+      case TableConstraint.CHECK -> check(constraint, pretty, naming);
       case TableConstraint.FOREIGN_KEY ->
           foreignKey(
               Objects.requireNonNull(constraint.foreign()),
@@ -57,6 +48,22 @@ final class DefinitionTexts {
               naming);
       default -> ofIndex(Objects.requireNonNull(constraint.index()), constraint.kind(), naming);
     };
+  }
+
+  private static String check(TableConstraint constraint, boolean pretty, ObjectNaming naming) {
+    CheckDefinition check = Objects.requireNonNull(constraint.check());
+    TableDefinition table = constraint.table();
+    String condition =
+        pretty
+            ? check.sql()
+            : enclosed(
+                PostgresText.expression(
+                    check.sql(), table == null ? naming : new TableNaming(naming, table)));
+    return "CHECK ("
+        + condition
+        + ")"
+        + (check.noInherit() ? " NO INHERIT" : "")
+        + (check.notValid() ? " NOT VALID" : "");
   }
 
   private static String ofIndex(TableIndex index, char kind, ObjectNaming naming) {

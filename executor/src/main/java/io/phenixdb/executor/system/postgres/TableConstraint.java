@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param index the index that enforces it or that a foreign key refers to, or null
  * @param foreign the foreign key that it is, or null
  * @param referenced the table that a foreign key refers to, or null
- * @param condition of a check in SQL, or null
+ * @param check the check that it is, or null
  */
 record TableConstraint(
     long oid,
@@ -30,7 +31,7 @@ record TableConstraint(
     @Nullable TableIndex index,
     @Nullable ForeignKeyDefinition foreign,
     @Nullable TableDefinition referenced,
-    @Nullable String condition) {
+    @Nullable CheckDefinition check) {
   static final char PRIMARY_KEY = 'p';
   static final char UNIQUE = 'u';
   static final char FOREIGN_KEY = 'f';
@@ -43,11 +44,12 @@ record TableConstraint(
 
   /** Whether it is known to hold for all rows. */
   boolean isValid() {
-    return foreign != null
-        ? !foreign.notValid()
-        : table == null
-            || table.checks().stream()
-                .noneMatch(check -> check.name().equals(name) && check.notValid());
+    return foreign != null ? !foreign.notValid() : check == null || !check.notValid();
+  }
+
+  /** The condition of a check, else null. */
+  @Nullable String condition() {
+    return check == null ? null : check.sql();
   }
 
   /** What its index says of it, if it is an exclusion constraint or a deferrable key; else null. */

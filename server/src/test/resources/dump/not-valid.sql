@@ -1,0 +1,21 @@
+-- Rows that are older than the constraints that they violate.
+CREATE DOMAIN amount AS INT CONSTRAINT small CHECK (VALUE < 100);
+CREATE DOMAIN even_amount AS amount CHECK (VALUE % 2 = 0);
+CREATE TYPE lot AS (n amount);
+CREATE TABLE shelf (id INT PRIMARY KEY);
+CREATE TABLE stock (n amount, e even_amount, many amount[], l lot, shelf INT, twice amount GENERATED ALWAYS AS (n * 2) STORED);
+CREATE TABLE rest () INHERITS (stock);
+CREATE TABLE moved (day INT, n amount) PARTITION BY RANGE (day);
+CREATE TABLE moved_early PARTITION OF moved FOR VALUES FROM (0) TO (10);
+INSERT INTO stock VALUES (-1, -2, '{-3}', ROW(-4), 9);
+INSERT INTO rest VALUES (-5, 2, '{}', NULL, 0);
+INSERT INTO moved VALUES (1, -1);
+CREATE MATERIALIZED VIEW kept AS SELECT n FROM stock;
+ALTER DOMAIN amount ADD CONSTRAINT positive CHECK (VALUE > 0) NOT VALID;
+ALTER DOMAIN amount ADD CONSTRAINT sane CHECK (VALUE > -100);
+ALTER DOMAIN even_amount ADD CONSTRAINT large CHECK (VALUE > 10) NOT VALID;
+ALTER TABLE stock ADD CONSTRAINT low CHECK (shelf BETWEEN 1 AND 5) NOT VALID;
+ALTER TABLE stock ADD CONSTRAINT own CHECK (shelf > 0) NO INHERIT;
+ALTER TABLE stock ADD CONSTRAINT on_shelf FOREIGN KEY (shelf) REFERENCES shelf NOT VALID;
+ALTER TABLE moved ADD CONSTRAINT late CHECK (day > 5) NOT VALID;
+ALTER TABLE moved_early ADD CONSTRAINT later CHECK (day > 6) NOT VALID;
