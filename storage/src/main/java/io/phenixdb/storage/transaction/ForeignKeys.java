@@ -420,13 +420,16 @@ final class ForeignKeys {
     if (updates
         && isDue(reference)
         && (action == ReferentialAction.SET_DEFAULT
+            || key.columns().stream()
+                .anyMatch(i -> reference.child().columns().get(i).isGenerated())
             || !transaction.catalog().triggersOf(reference.child().id()).isEmpty())) {
       requireUnused(reference, Batch.of(columns[0].size(), columns).select(new int[] {row}, 1));
     }
   }
 
   /**
-   * A default or a trigger may give a row its old reference again, which its update does not check.
+   * A default, a generation expression or a trigger may give a row its old reference again, which
+   * its update does not check.
    */
   private void requireUnused(Reference reference, Batch key) {
     if (reference.children(scope).findAll(reference.asChildKey(key))[0].length > 0) {
