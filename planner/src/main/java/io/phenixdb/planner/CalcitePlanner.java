@@ -17,6 +17,7 @@ import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.cache.parameter.ParameterUses;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
@@ -160,9 +161,9 @@ public final class CalcitePlanner implements StatementPlanner {
   private record CachedTemplate(
       @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, CatalogReads reads) {}
 
-  /** A plan and the magnitudes of the tables that it was chosen by. */
+  /** A plan with its warnings, and the magnitudes of the tables that it was chosen by. */
   private record Cached(
-      PlannedStatement statement,
+      Warnings.Collected<PlannedStatement> statement,
       Map<Long, Integer> magnitudes,
       CatalogReads reads,
       Turns renewal) {
@@ -221,29 +222,32 @@ public final class CalcitePlanner implements StatementPlanner {
       return planAndKeep(sql, context, casts, cacheable ? key : null);
     }
     if (cached.holdsIn(context)) {
-      return cached.statement();
+      return cached.statement().replay();
     }
     // After a schema change, all sessions would make the same plan at once.
     return cached
         .renewal()
         .inTurn(() ->
             cache.getIfPresent(key) instanceof Cached renewed && renewed.holdsIn(context)
-                ? renewed.statement()
+                ? renewed.statement().replay()
                 : planAndKeep(sql, context, casts, key));
   }
 
   private PlannedStatement planAndKeep(
       String sql, PlanningContext context, ParameterCasts casts, @Nullable Key key) {
     var computed =
-        context.recording(recorded -> planAnew(sql, recorded, casts, new SampleValues(List.of())));
-    PlannedStatement planned = computed.value();
+        context.recording(recorded ->
+            Warnings.collect(() -> planAnew(sql, recorded, casts, new SampleValues(List.of()))));
+    PlannedStatement planned = computed.value().replay();
     PhysicalPlan plan = physicalPlan(planned);
     if (key != null
         && plan != null
         && !FileReads.in(plan)
         && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
       cache.put(
-          key, new Cached(planned, magnitudes(planned, context), computed.reads(), new Turns()));
+          key,
+          new Cached(
+              computed.value(), magnitudes(planned, context), computed.reads(), new Turns()));
     }
     return planned;
   }
@@ -313,9 +317,17 @@ public final class CalcitePlanner implements StatementPlanner {
                 () -> PhenixParser.parseStatement(sql, casts::apply),
                 statement -> trace.during(() -> planFor(statement, context, sample)));
     TypingTrace meaning = new TypingTrace();
-    PlannedStatement written =
-        planning.plan(template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning);
-    return new PlannedTemplate(written, templates.plan(template, written, meaning, planning));
+    var collected =
+        Warnings.collect(() ->
+            planning.plan(
+                template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning));
+    PlannedStatement written = collected.value();
+    // A warning may depend on the literals, so such a statement gets a plan of its own.
+    return new PlannedTemplate(
+        written,
+        collected.warnings().isEmpty()
+            ? templates.plan(template, written, meaning, planning)
+            : null);
   }
 
   @Override
@@ -431,8 +443,12 @@ public final class CalcitePlanner implements StatementPlanner {
     try {
       SqlNode statement =
           BitwiseAnd.parsing(context.readsPostgresText() && !DialectComment.isIn(sql), parse);
+      // A deep statement is planned on another thread.
       return PlanningLimits.within(
-          sql.length(), PhenixParser.depth(statement), () -> plan.apply(statement));
+              sql.length(),
+              PhenixParser.depth(statement),
+              () -> Warnings.collect(() -> plan.apply(statement)))
+          .replay();
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(PlanningErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError | AssertionError e) {

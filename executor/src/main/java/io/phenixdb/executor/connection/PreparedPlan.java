@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmation when the plan was last known to be the planner's choice
  * @param tracker where its executions are counted
  * @param corrections of estimates, with which it was planned
+ * @param warnings of its planning, which each execution reports
  */
 record PreparedPlan(
     String sql,
@@ -49,7 +50,8 @@ record PreparedPlan(
     List<Object> literals,
     Confirmation confirmation,
     StatementTracker tracker,
-    Corrections corrections) {
+    Corrections corrections,
+    List<String> warnings) {
 
   /**
    * When the planner was last asked whether it would still choose this plan: a table that has grown
@@ -322,7 +324,8 @@ record PreparedPlan(
         values,
         confirmation,
         tracker,
-        corrections);
+        corrections,
+        warnings);
   }
 
   /** The parameters' values of a run, none yet. */

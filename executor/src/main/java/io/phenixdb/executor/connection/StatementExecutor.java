@@ -187,6 +187,7 @@ final class StatementExecutor {
       session.gate().leader().checkState(); // The snapshot may be without the temporary tables.
       @Nullable Object[] parameters = parameters(plan, values);
       statement.track(values, 1);
+      plan.warnings().forEach(statement::warnOnce);
       if (plan.readsFiles() || plan.body() instanceof CommandBody) {
         statement.warnOfFiles(plan.planned());
       }

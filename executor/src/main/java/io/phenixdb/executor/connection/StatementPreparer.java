@@ -13,6 +13,7 @@ import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Resolution;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -150,12 +151,13 @@ final class StatementPreparer {
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PreparedPlan plan = compile(key, chosen.statement(), context);
+    PreparedPlan plan = compile(key, chosen.statement(), context, List.of());
     templates.put(template, plan, chosen.estimates());
     return plan;
   }
 
-  private PreparedPlan compile(Key key, PlannedStatement planned, PlanningContext context) {
+  private PreparedPlan compile(
+      Key key, PlannedStatement planned, PlanningContext context, List<String> warnings) {
     Catalog catalog = context.catalog();
     String schema = context.schema();
     return new PreparedPlan(
@@ -171,7 +173,8 @@ final class StatementPreparer {
         List.of(),
         new PreparedPlan.Confirmation(epoch),
         tracker(key, planned, catalog, schema),
-        context.statistics().corrections());
+        context.statistics().corrections(),
+        warnings);
   }
 
   private StatementTracker tracker(
@@ -253,8 +256,10 @@ final class StatementPreparer {
     GeneratedKeys generatedKeys = key.generatedKeys();
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
     PlanningContext context = learnedContext(key, catalog, schema, newId);
-    PlannedStatement planned =
-        watch.watch(sql, () -> services.planner().plan(sql, context, key.casts()));
+    Warnings.Collected<PlannedStatement> collected =
+        watch.watch(
+            sql, () -> Warnings.collect(() -> services.planner().plan(sql, context, key.casts())));
+    PlannedStatement planned = collected.value();
     if (planned instanceof Command.ExecuteNamed execute) {
       return prepare(named.text(execute), generatedKeys, key.casts(), catalog, schema, transaction);
     }
@@ -262,7 +267,7 @@ final class StatementPreparer {
       cached.confirmation().renew(epoch);
       return cached;
     }
-    PreparedPlan plan = compile(key, planned, context);
+    PreparedPlan plan = compile(key, planned, context, collected.warnings());
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
       plans.put(key, plan);
     }

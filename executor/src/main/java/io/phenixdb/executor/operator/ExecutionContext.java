@@ -16,6 +16,7 @@ import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -528,21 +529,20 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
     sessions().refuseReadOnlyToken("change a sequence");
-    refuseInReadOnlyTransaction(sequenceId);
+    warnInReadOnlyTransaction(sequenceId);
     long first = transaction.nextSequenceValues(sequenceId, count);
     long increment = count == 1 ? 0 : sequenceIncrement(sequenceId);
     session.sequences().taken(sequenceId, first + (count - 1) * increment);
     return first;
   }
 
-  private void refuseInReadOnlyTransaction(long sequenceId) {
+  private void warnInReadOnlyTransaction(long sequenceId) {
     if (transaction.readOnly()
         && dialect().isPostgres()
         && setting(SettingDefinition.TRANSACTION_READ_ONLY).equals("on")
         && transaction.catalog().sequence(sequenceId) instanceof SequenceDefinition sequence
         && !sequence.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
-      throw new DatabaseException(
-          SqlState.READ_ONLY_TRANSACTION, "cannot execute nextval() in a read-only transaction");
+      Warnings.raise("nextval() advances a sequence although the transaction is read-only");
     }
   }
 

@@ -9,7 +9,7 @@ import org.apache.calcite.sql.SqlWriter;
 
 /**
  * In a syntax tree that the planner builds: an expression in which an unqualified name prefers some
- * items of FROM to the others. In the PostgreSQL dialect the others cannot be read at all.
+ * items of FROM to the others. In the PostgreSQL dialect reading the others raises a warning.
  * Immutable.
  */
 public final class Preferring extends SqlSpecialOperator {

@@ -12,7 +12,7 @@ public final class NoEffect extends Statement {
   private final String reason;
   private final List<Mention> mentions;
 
-  /** A part of an object that the statement names, and that must exist. */
+  /** A part of an object that the statement names. */
   public record Mention(Kind kind, List<String> owner, String name) {
     /** A key of an index is named by its number. */
     public enum Kind {

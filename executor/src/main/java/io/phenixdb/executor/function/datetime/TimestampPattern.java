@@ -80,7 +80,9 @@ final class TimestampPattern {
       }
     }
     try {
-      return new Moment(date().atTime(time()).plusNanos(number("US", 0) * 1_000L), offset());
+      return new Moment(
+          date().atTime(time()).plusNanos((number("MS", 0) * 1_000L + number("US", 0)) * 1_000L),
+          offset());
     } catch (DateTimeException e) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, "'" + text + "' is no moment: " + e.getMessage(), e);
@@ -144,11 +146,14 @@ final class TimestampPattern {
     if (numbers.containsKey("SSSS")) {
       return LocalTime.ofSecondOfDay(number("SSSS", 0));
     }
-    int hour = number("HH", twelveHours ? 12 : 0);
+    int hour = number("HH", number("HH24", twelveHours ? 12 : 0));
     if (twelveHours && (hour < 1 || hour > 12)) {
       throw new DateTimeException("hour " + hour + " of a clock of twelve hours");
     }
     int ofDay = twelveHours ? hour % 12 + (afternoon ? 12 : 0) : hour;
+    if (numbers.containsKey("HH")) {
+      set("HH24", ofDay); // A format may have both clocks, if they agree.
+    }
     return LocalTime.of(ofDay, number("MI", 0), number("SS", 0));
   }
 
@@ -208,13 +213,13 @@ final class TimestampPattern {
       case "J" -> set(name, digits(7, name));
       case "D", "ID", "W", "Q" -> set(name, digits(1, name));
       case "MM", "DD", "WW", "IW", "CC", "MI", "SS" -> set(name, digits(2, name));
-      case "HH24" -> set("HH", digits(2, name));
+      case "HH24" -> set(name, digits(2, name));
       case "HH", "HH12" -> {
         set("HH", digits(2, name));
         twelveHours = true;
       }
       case "SSSS", "SSSSS" -> set("SSSS", digits(5, name));
-      case "MS" -> set("US", fraction(3) * 1_000);
+      case "MS" -> set(name, fraction(3));
       case "US" -> set("US", fraction(6));
       case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
         int width = name.charAt(2) - '0';

@@ -87,9 +87,7 @@ final class JsonBuilding {
     }
     StringBuilder text = new StringBuilder("{");
     for (int i = 0; i < args.count(); i += 2) {
-      if (args.type(i).kind() == TypeKind.ARRAY
-          || args.type(i).kind() == TypeKind.JSON
-          || (args.type(i).row() != null && args.context().postgresOutput() != null)) {
+      if (args.type(i).kind() == TypeKind.ARRAY || args.type(i).kind() == TypeKind.JSON) {
         throw Errors.invalidArgument(
             "the name of a JSON member must be a scalar, not "
                 + args.type(i)

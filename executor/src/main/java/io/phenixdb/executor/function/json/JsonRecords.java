@@ -8,6 +8,7 @@ import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.RowCodec;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -140,27 +141,30 @@ public final class JsonRecords {
       throw Errors.badText(item.text(), type);
     }
     List<JsonItem> elements = item.elements();
-    if (component.kind() != TypeKind.JSON && shape(item, type).contains(0)) {
-      return new Object[0];
+    if (component.kind() != TypeKind.JSON) {
+      List<Integer> shape = shape(item);
+      if (shape == null) {
+        Warnings.raise("the elements of a JSON array differ in their dimensions, and are kept so");
+      } else if (shape.contains(0)) {
+        return new Object[0];
+      }
     }
     return elements.stream().map(element -> value(component, null, element, datetimes)).toArray();
   }
 
-  /**
-   * The lengths of a JSON array's dimensions, which its first elements give; 22P02 if the others
-   * differ.
-   */
-  private static List<Integer> shape(JsonItem item, DataType type) {
+  /** The lengths of a JSON array's dimensions, or null if its elements differ in theirs. */
+  private static @Nullable List<Integer> shape(JsonItem item) {
     if (!item.isArray()) {
       return List.of();
     }
     List<JsonItem> elements = item.elements();
-    List<Integer> lengths =
-        new ArrayList<>(elements.isEmpty() ? List.of() : shape(elements.getFirst(), type));
-    if (!lengths.isEmpty()
-        && elements.stream().skip(1).anyMatch(other -> !shape(other, type).equals(lengths))) {
-      throw Errors.badText(item.text(), type);
+    List<Integer> first = elements.isEmpty() ? List.of() : shape(elements.getFirst());
+    if (first == null
+        || (!first.isEmpty()
+            && elements.stream().skip(1).anyMatch(other -> !first.equals(shape(other))))) {
+      return null;
     }
+    List<Integer> lengths = new ArrayList<>(first);
     lengths.addFirst(elements.size());
     return lengths;
   }

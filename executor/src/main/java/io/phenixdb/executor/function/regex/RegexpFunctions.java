@@ -43,7 +43,7 @@ public final class RegexpFunctions {
     int start = number(2, row, 1, "start", 1);
     int occurrence = number(3, row, 1, "occurrence", 1);
     int group = number(5, row, 0, "group", 0);
-    RegexSearch search = search(row, singleMatchFlags(4, row));
+    RegexSearch search = search(row, flags(4, row));
     append(out, search.find(start, occurrence) ? search.group(subexpression(search, group)) : null);
   }
 
@@ -55,7 +55,7 @@ public final class RegexpFunctions {
     if (end > 1) {
       throw Errors.invalidArgument("the end option " + end + " must be 0 or 1");
     }
-    RegexSearch search = search(row, singleMatchFlags(5, row));
+    RegexSearch search = search(row, flags(5, row));
     int group = subexpression(search, number(6, row, 0, "group", 0));
     int found = -1;
     if (search.find(start, occurrence)) {
@@ -120,7 +120,7 @@ public final class RegexpFunctions {
 
   /** Further argument: flags. The groups of the first match, or NULL. */
   public void match(int row, ColumnBuilder out) {
-    RegexSearch search = search(row, singleMatchFlags(2, row));
+    RegexSearch search = search(row, flags(2, row));
     if (search.next()) {
       appendGroups(search, out);
     } else {
@@ -171,16 +171,6 @@ public final class RegexpFunctions {
     return patterns
         .of(new Source(texts.get(1).apply(row), flags))
         .search(text, args.context()::checkCancelled);
-  }
-
-  /** The flags of a function that would return one match although g asks for all. */
-  private String singleMatchFlags(int argument, int row) {
-    String flags = flags(argument, row);
-    if (flags.indexOf('g') >= 0 && args.context().postgresOutput() != null) {
-      throw Errors.invalidArgument(
-          "this function returns one match and takes no flag g; use regexp_matches");
-    }
-    return flags;
   }
 
   private String flags(int argument, int row) {

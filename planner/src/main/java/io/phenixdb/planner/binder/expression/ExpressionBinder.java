@@ -15,6 +15,7 @@ import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
@@ -24,6 +25,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,6 +119,23 @@ public final class ExpressionBinder {
     return coercion.condition(bind(node, scope), construct, node);
   }
 
+  /** Binds an expression of a MERGE action for a row without a match. */
+  private RexNode ofOneSide(SqlNode value, Preferring side, Scope scope) {
+    Scope both = scope.with(scope.names().preferring(side.preferred()));
+    if (!coercion.dialect().isPostgres()) {
+      return bind(value, both);
+    }
+    try {
+      return bind(value, scope.with(scope.names().only(side.preferred())));
+    } catch (DatabaseException error) {
+      if (error.state() != SqlState.UNDEFINED_COLUMN && error.state() != SqlState.UNDEFINED_TABLE) {
+        throw error;
+      }
+      Warnings.raise("WHEN NOT MATCHED reads the side without a row, whose columns are NULL");
+      return bind(value, both);
+    }
+  }
+
   private RexNode call(SqlCall call, Scope scope) {
     if (call.getOperator() instanceof StoredExpression stored) {
       return relations.in(
@@ -130,12 +149,7 @@ public final class ExpressionBinder {
           .checked(bind(call.<SqlNode>operand(0), scope), domain.domainId());
     }
     if (call.getOperator() instanceof Preferring preferring) {
-      return bind(
-          call.<SqlNode>operand(0),
-          scope.with(
-              coercion.dialect().isPostgres()
-                  ? scope.names().only(preferring.preferred())
-                  : scope.names().preferring(preferring.preferred())));
+      return ofOneSide(call.operand(0), preferring, scope);
     }
     if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
       return collated(bind(call.<SqlNode>operand(0), scope), collation);

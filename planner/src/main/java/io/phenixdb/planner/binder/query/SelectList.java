@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -49,7 +50,7 @@ record SelectList(List<Item> items) {
       if (node instanceof SqlCall as
           && as.getKind() == SqlKind.AS
           && binder.coercion().dialect().isPostgres()) {
-        refuseTrailingJunk(as);
+        warnOfTrailingJunk(as);
       }
       SqlNode expression = SqlUtil.stripAs(node);
       Column column =
@@ -210,19 +211,17 @@ record SelectList(List<Item> items) {
     return binder.coercion().declared(binder.bind(item, scope));
   }
 
-  /** A malformed number such as {@code 10k} or {@code 1e} would pass for a number with an alias. */
-  private static void refuseTrailingJunk(SqlCall as) {
+  /** A malformed number such as {@code 10k} or {@code 1e} passes for a number with an alias. */
+  private static void warnOfTrailingJunk(SqlCall as) {
     SqlParserPos value = as.operand(0).getParserPosition();
     if ((as.operand(0) instanceof SqlNumericLiteral || as.operand(0) instanceof SqlDynamicParam)
         && as.operand(1) instanceof SqlIdentifier alias
         && !alias.getParserPosition().isQuoted()
         && alias.getParserPosition().getLineNum() == value.getEndLineNum()
         && alias.getParserPosition().getColumnNum() == value.getEndColumnNum() + 1) {
-      throw StatementErrors.at(
-          alias,
-          SqlState.SYNTAX_ERROR,
-          "trailing junk after a number: " + alias,
-          "put a blank or AS before an alias");
+      Warnings.raise(
+          "\"%s\" directly after a number is read as an alias; put a blank or AS before it"
+              .formatted(alias));
     }
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.value;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
@@ -87,18 +88,17 @@ public final class CommonTypes {
                     || (typeOf(value).isNumeric() && typeOf(value).kind() != TypeKind.DOUBLE));
   }
 
-  /**
-   * Types the untyped values. If a string is no scalar of the type, all strings stay text. In
-   * PostgreSQL's dialect that is an error where the values would then be compared as text.
-   */
+  /** Types the untyped values. If a string is no scalar of the type, all strings stay text. */
   private List<RexNode> read(List<RexNode> values, RelDataType known, String construct) {
     try {
       return values.stream().map(value -> coercion.like(value, known)).toList();
     } catch (DatabaseException invalid) {
       if (!invalid.state().code().startsWith("22")
-          || (coercion.dialect().isPostgres() && COMPARING.contains(construct))
           || !isTextLeniently(TypeMapping.dataType(known))) {
         throw invalid;
+      }
+      if (coercion.dialect().isPostgres() && COMPARING.contains(construct)) {
+        Warnings.raise(construct + " compares its arguments as strings: " + invalid.getMessage());
       }
       return values.stream().map(coercion::resolved).toList();
     }

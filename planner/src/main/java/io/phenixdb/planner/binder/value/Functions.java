@@ -72,6 +72,9 @@ public final class Functions {
 
   /** A bound call; 42883 if no function of its name takes its arguments. */
   public RexNode call(Call given) {
+    if (coercion.dialect().isPostgres()) {
+      LenientArguments.warn(given);
+    }
     Call call = PostgresTexts.written(coercion, given);
     Form form = FORMS.get(call.name());
     RexNode special = form == null ? null : form.bind(this, call);

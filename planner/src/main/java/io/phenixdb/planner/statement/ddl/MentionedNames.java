@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl;
 
 import io.phenixdb.parser.statement.AnalyzeTable;
 import io.phenixdb.parser.statement.NoEffect;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -17,22 +18,24 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /**
- * Plans the statements that name parts of objects without using them. The PostgreSQL dialect
- * requires these to exist.
+ * Plans the statements that name parts of objects without using them. The PostgreSQL dialect warns
+ * if these do not exist.
  */
 record MentionedNames(DdlScope scope) {
   Command plan(AnalyzeTable statement) {
     List<TableDefinition> tables = scope.names().wholeTables(statement.tables());
     for (int i = 0; i < tables.size() && scope.context().dialect().isPostgres(); i++) {
-      var _ =
-          CatalogNames.columns(tables.get(i), Trees.list(Trees.names(statement.columns().get(i))));
+      TableDefinition table = tables.get(i);
+      for (String column : statement.columns().get(i)) {
+        Warnings.insteadOfError(() -> requireColumn(table, column));
+      }
     }
     return new Command.Analyze(tables);
   }
 
   Command plan(NoEffect statement) {
     if (scope.context().dialect().isPostgres()) {
-      statement.mentions().forEach(this::require);
+      statement.mentions().forEach(mention -> Warnings.insteadOfError(() -> require(mention)));
     }
     return DdlScope.skipped(statement.title(), statement.reason());
   }
@@ -42,7 +45,7 @@ record MentionedNames(DdlScope scope) {
     switch (mention.kind()) {
       case COLUMN -> {
         if (scope.names().findTable(owner) instanceof TableDefinition table) {
-          var _ = CatalogNames.column(table, Trees.name(mention.name()));
+          requireColumn(table, mention.name());
         }
       }
       case INDEX_EXPRESSION -> {
@@ -64,6 +67,10 @@ record MentionedNames(DdlScope scope) {
         }
       }
     }
+  }
+
+  private static void requireColumn(TableDefinition table, String name) {
+    var _ = CatalogNames.column(table, Trees.name(name));
   }
 
   private void requireExpression(IndexDefinition index, long number) {

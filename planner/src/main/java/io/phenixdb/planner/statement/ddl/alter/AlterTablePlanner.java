@@ -30,6 +30,7 @@ import io.phenixdb.parser.foreign.SetForeignOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -71,6 +72,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -118,7 +120,7 @@ public record AlterTablePlanner(DdlScope scope) {
             .equals(found.name().schema())) {
       return DdlScope.changed(statement.title(), List.of());
     }
-    refuseOnly(statement, found);
+    checkOnly(statement, found);
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetTier setTier) {
         if (statement.actions().size() > 1) {
@@ -158,9 +160,10 @@ public record AlterTablePlanner(DdlScope scope) {
   }
 
   /**
-   * Refuses ONLY where the partitions would change too. pg_dump writes it for keys and defaults.
+   * Warns of ONLY where the partitions change too, and refuses it where they would lose a column.
+   * pg_dump writes it for keys and defaults.
    */
-  private void refuseOnly(AlterTable statement, TableDefinition table) {
+  private void checkOnly(AlterTable statement, TableDefinition table) {
     if (!(statement.table() instanceof OnlyName)
         || table.partitioning() == null
         || table.partitioning().partitions().isEmpty()
@@ -170,7 +173,13 @@ public record AlterTablePlanner(DdlScope scope) {
     for (SqlNode action : statement.actions()) {
       boolean inherited =
           switch (action) {
-            case AddColumn _, DropColumn _, RenameColumn _, SetColumnType _ -> true;
+            case DropColumn _ ->
+                throw StatementErrors.at(
+                    action,
+                    SqlState.INVALID_TABLE_DEFINITION,
+                    "dropping a column of " + table.name() + " drops it from its partitions too",
+                    "remove ONLY");
+            case AddColumn _, RenameColumn _, SetColumnType _ -> true;
             case SetColumnNotNull set ->
                 set.notNull()
                     == table.columns().get(CatalogNames.column(table, set.column())).nullable();
@@ -183,11 +192,7 @@ public record AlterTablePlanner(DdlScope scope) {
             default -> false;
           };
       if (inherited) {
-        throw StatementErrors.at(
-            action,
-            SqlState.INVALID_TABLE_DEFINITION,
-            "this change of " + table.name() + " must apply to its partitions too",
-            "remove ONLY");
+        Warnings.raise("ONLY is ignored: the partitions of " + table.name() + " change too");
       }
     }
   }
@@ -250,8 +255,19 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
   private Command oneByOne(AlterTable statement) {
-    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement)) {
-      return withTypesTogether(statement);
+    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement, _ -> true)) {
+      if (scope.names().findTable(statement.table()) instanceof TableDefinition table
+          && table.lineage() == null
+          && new Inheritance(scope.catalog()).children(table).isEmpty()) {
+        return withTypesTogether(statement);
+      }
+      if (readsRetypedColumn(statement, earlier -> earlier.using() != null)) {
+        throw StatementErrors.unsupported(
+            statement,
+            "with inheritance, USING cannot read a column that an earlier USING changes",
+            "write a statement for each column");
+      }
+      Warnings.raise("with inheritance, USING reads the new types of the columns before it");
     }
     return scope.inStages(
         statement.title(),
@@ -261,8 +277,8 @@ public record AlterTablePlanner(DdlScope scope) {
             .toList());
   }
 
-  /** Whether a USING reads another column whose type an earlier action changes. */
-  private static boolean readsRetypedColumn(AlterTable statement) {
+  /** Whether a USING reads another column whose type one of some earlier actions changes. */
+  private static boolean readsRetypedColumn(AlterTable statement, Predicate<SetColumnType> counts) {
     Set<String> retyped = new HashSet<>();
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetColumnType set) {
@@ -273,7 +289,9 @@ public record AlterTablePlanner(DdlScope scope) {
                 .anyMatch(name -> !name.equals(own) && retyped.contains(name))) {
           return true;
         }
-        retyped.add(own);
+        if (counts.test(set)) {
+          retyped.add(own);
+        }
       }
     }
     return false;
@@ -285,14 +303,6 @@ public record AlterTablePlanner(DdlScope scope) {
    */
   private Command withTypesTogether(AlterTable statement) {
     SqlIdentifier name = statement.table();
-    if (!(scope.names().findTable(name) instanceof TableDefinition table)
-        || table.lineage() != null
-        || !new Inheritance(scope.catalog()).children(table).isEmpty()) {
-      throw StatementErrors.unsupported(
-          statement,
-          "with inheritance, USING cannot read another column whose type the statement changes",
-          "write a statement for each column");
-    }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     List<Function<DdlScope, Command>> later = new ArrayList<>();
     List<SqlNode> types = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
@@ -112,10 +113,7 @@ public final class FunctionPlanner {
     return changed(plain.withTypes(this::resolved), clauses.traits());
   }
 
-  /**
-   * Output parameters decide the result. In the PostgreSQL dialect, RETURNS must not contradict
-   * them.
-   */
+  /** Output parameters decide the result, whatever RETURNS says. */
   private @Nullable String result(CreateFunction.Clauses clauses) {
     List<String> outputs =
         clauses.parameters().stream()
@@ -126,19 +124,23 @@ public final class FunctionPlanner {
       return clauses.result();
     }
     String implied = outputs.size() == 1 ? outputs.getFirst() : FunctionDefinition.RECORD;
-    if (scope.context().dialect().isPostgres()
-        && clauses.result() instanceof String written
-        && !written.equalsIgnoreCase(implied)
+    if (scope.context().dialect().isPostgres() && clauses.result() instanceof String written) {
+      Warnings.insteadOfError(() -> checkResult(written, implied, outputs.size()));
+    }
+    return implied;
+  }
+
+  private void checkResult(String written, String implied, int outputs) {
+    if (!written.equalsIgnoreCase(implied)
         && !Polymorphism.is(implied)
         && !RoutineTypes.isRecord(written)
-        && (outputs.size() > 1
+        && (outputs > 1
             || types.scalar(resolved(written)).kind() != types.scalar(resolved(implied)).kind())) {
       throw StatementErrors.at(
           null,
           SqlState.INVALID_FUNCTION_DEFINITION,
-          "the result type must be " + implied + " because of the OUT parameters");
+          "RETURNS " + written + " is ignored: the OUT parameters give the type " + implied);
     }
-    return implied;
   }
 
   private static boolean isBoundOnce(CreateFunction.Clauses clauses) {

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.ddl.table;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.IdentityColumn;
 import io.phenixdb.parser.ddl.SequenceOptions;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -194,10 +195,10 @@ public record ColumnPlanner(DdlScope scope) {
     if (value instanceof SqlCharStringLiteral
         && !type.isCharacter()
         && scope.context().dialect().isPostgres()) {
-      var _ =
-          scope
-              .queries()
-              .columns(selectOf(Trees.cast(value, type))); // Fails now rather than in each INSERT.
+      // Each INSERT that uses an invalid default fails.
+      Warnings.insteadOfError(() -> {
+        var _ = scope.queries().columns(selectOf(Trees.cast(value, type)));
+      });
     }
     return text;
   }

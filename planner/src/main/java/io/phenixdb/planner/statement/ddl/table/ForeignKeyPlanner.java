@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.ddl.table;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.ddl.TableConstraint;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
@@ -37,7 +38,7 @@ record ForeignKeyPlanner(DdlScope scope) {
           "the foreign key has " + columns.size() + " columns and refers to " + targets.size());
     }
     requireSameTypes(draft, constraint, columns, referenced, targets);
-    requireAssignable(draft, constraint, columns);
+    warnOfGeneratedColumns(draft, constraint, columns);
     KeyDefinition key =
         keyOf(referenced, targets)
             .orElseThrow(() ->
@@ -68,8 +69,8 @@ record ForeignKeyPlanner(DdlScope scope) {
     draft.foreignKeys.add(CompanionKeys.withSortKeys(scope, draft, declared, referenced));
   }
 
-  /** An action that sets a generated column would contradict its expression. */
-  private void requireAssignable(
+  /** A generated column keeps its value, so an action that sets it fails with 23503. */
+  private void warnOfGeneratedColumns(
       TableDraft draft, TableConstraint constraint, List<Integer> columns) {
     TableConstraint.Reference reference = requireNonNull(constraint.reference());
     Set<TableConstraint.ReferentialAction> setting =
@@ -83,11 +84,8 @@ record ForeignKeyPlanner(DdlScope scope) {
     if (sets
         && scope.context().dialect().isPostgres()
         && columns.stream().anyMatch(column -> draft.columns.get(column).isGenerated())) {
-      throw StatementErrors.at(
-          constraint,
-          SqlState.SYNTAX_ERROR,
-          "the action of a foreign key cannot set a generated column",
-          "use NO ACTION or RESTRICT");
+      Warnings.raise(
+          "the action of a foreign key cannot set a generated column; use NO ACTION or RESTRICT");
     }
   }
 
