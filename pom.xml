@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.phenixdb</groupId>
   <artifactId>phenix-parent</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>PhenixDB</name>
   <description>A SQL database for rows that carry vectors, edges and time.</description>
@@ -33,6 +33,11 @@
   </modules>
 
   <properties>
+    <!-- The version of this release. The launcher reads these two lines. -->
+    <revision>0.5.0</revision>
+    <!-- The version that earlier releases had. Its coordinates and jar paths lead to this release. -->
+    <phenix.alias>0.1.0</phenix.alias>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -83,6 +88,7 @@
     <re2j.version>1.8</re2j.version>
     <roaringbitmap.version>1.6.29</roaringbitmap.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
     <sql-logic-test.version>0.3</sql-logic-test.version>
     <postgresql.version>42.7.13</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
@@ -234,7 +240,11 @@
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <!-- The product reads its version from the manifest. -->
+          <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version><configuration><skip>true</skip></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
@@ -266,6 +276,11 @@
               <relocation><pattern>io.opentelemetry</pattern><shadedPattern>io.phenixdb.shaded.io.opentelemetry</shadedPattern></relocation>
               <relocation><pattern>javax.servlet</pattern><shadedPattern>io.phenixdb.shaded.javax.servlet</shadedPattern></relocation>
               <relocation><pattern>net.minidev</pattern><shadedPattern>io.phenixdb.shaded.net.minidev</shadedPattern></relocation>
+              <!-- Under its own name, this file would also configure a program's own Calcite. -->
+              <relocation>
+                <pattern>^saffron\.properties$</pattern><shadedPattern>io/phenixdb/shaded/saffron.properties</shadedPattern>
+                <rawString>true</rawString>
+              </relocation>
             </relocations>
             <filters>
               <filter>
@@ -275,6 +290,15 @@
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
                   <exclude>**/module-info.class</exclude>
+                  <!--
+                    Shading renames these variants for newer JDKs but not their paths, where they would
+                    hide the classes of a program's own library. The base versions do the same work.
+                  -->
+                  <exclude>META-INF/versions/*/com/fasterxml/**</exclude>
+                  <exclude>META-INF/versions/*/io/opentelemetry/**</exclude>
+                  <exclude>META-INF/versions/*/org/yaml/**</exclude>
+                  <!-- Its provider exists only in the thin driver. -->
+                  <exclude>META-INF/services/io.phenixdb.jdbc.shaded.org.slf4j.*</exclude>
                 </excludes>
               </filter>
               <filter>
@@ -311,6 +335,46 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Installed POMs hold the version itself. This runs after shading, which rewrites a POM too. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.8.0</version>
+        <executions>
+          <execution>
+            <id>resolve-version</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- A copy under the alias. Gradle does not follow a relocation to another version. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>install-alias</id>
+            <phase>install</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <property name="installed" value="${settings.localRepository}/io/phenixdb/${project.artifactId}"/>
+                <copy todir="${installed}/${phenix.alias}" overwrite="true">
+                  <fileset dir="${installed}/${project.version}" includes="*.jar,*.pom" erroronmissingdir="false"/>
+                  <filtermapper><replacestring from="-${project.version}" to="-${phenix.alias}"/></filtermapper>
+                </copy>
+                <!-- The first version in a POM is its own, or that of the parent, from which it inherits. -->
+                <replaceregexp match="&lt;version&gt;[^&lt;]*" replace="&lt;version&gt;${phenix.alias}" encoding="UTF-8">
+                  <fileset dir="${installed}/${phenix.alias}" includes="*.pom" erroronmissingdir="false"/>
+                </replaceregexp>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
         <executions>
@@ -359,6 +423,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- As a part of another project, whose dependencies may name the alias. -->
+    <profile>
+      <id>nested</id>
+      <activation><file><missing>${maven.multiModuleProjectDirectory}/torture/pom.xml</missing></file></activation>
+      <modules><module>packaging/maven/relocations</module></modules>
     </profile>
     <!-- Describes each module to ./phenix try and ./phenix test: see io.phenixdb.tools.project.Project. -->
     <profile>

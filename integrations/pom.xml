@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.phenixdb</groupId>
     <artifactId>phenix-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>phenix-integrations</artifactId>
   <packaging>pom</packaging>
@@ -50,7 +50,6 @@
     <shedlock.version>7.10.1</shedlock.version>
     <spring.version>7.1.0</spring.version>
     <spring-ai.version>2.0.2</spring-ai.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
     <spring-data-jdbc.version>4.2.0</spring-data-jdbc.version>
   </properties>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.phenixdb</groupId>
     <artifactId>phenix-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>phenix-jdbc-classes</artifactId>
   <name>PhenixDB JDBC driver, classes</name>
@@ -32,20 +32,6 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
-        <executions><execution><id>sources</id><phase>package</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <!-- The classes that programs may name. -->
-          <sourceFileIncludes><include>io/phenixdb/jdbc/*.java</include></sourceFileIncludes>
-          <doclint>none</doclint>
-          <quiet>true</quiet>
-        </configuration>
-        <executions><execution><id>javadoc</id><phase>package</phase><goals><goal>jar</goal></goals></execution></executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -113,4 +99,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Only the Maven artifacts need these. The launcher's other builds leave them out. -->
+    <profile>
+      <id>sources-and-javadoc</id>
+      <activation><property><name>!phenix.jars.only</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId>
+            <executions><execution><id>sources</id><phase>package</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The classes that programs may name. -->
+              <sourceFileIncludes><include>io/phenixdb/jdbc/*.java</include></sourceFileIncludes>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+            </configuration>
+            <executions><execution><id>javadoc</id><phase>package</phase><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

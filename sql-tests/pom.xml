@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.phenixdb</groupId>
     <artifactId>phenix-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>phenix-sql-tests</artifactId>
   <name>PhenixDB SQL tests</name>

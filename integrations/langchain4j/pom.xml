@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.phenixdb</groupId>
     <artifactId>phenix-integrations</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>phenix-langchain4j</artifactId>
   <name>PhenixDB for LangChain4j</name>

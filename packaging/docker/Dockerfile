@@ -1,13 +1,13 @@
-# ./phenix dist && docker build -f packaging/docker/Dockerfile -t phenixdb:0.1.0 target
+# ./phenix dist && docker build -f packaging/docker/Dockerfile -t phenixdb:0.5.0 target
 FROM eclipse-temurin:25-jdk
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends curl \
     && rm -rf /var/lib/apt/lists/*
-ADD phenix-0.1.0.tar.gz /opt/
-RUN mv /opt/phenix-0.1.0 /opt/phenixdb \
+ADD phenix-0.5.0.tar.gz /opt/
+RUN mv /opt/phenix-0.5.0 /opt/phenixdb \
     && useradd --system --uid 8765 --home-dir /var/lib/phenixdb --create-home phenixdb \
     # Records the classes for quick starts with this image's JVM.
-    && /opt/phenixdb/phenix sql mem: -e "SELECT 1"
+    && PHENIX_AOT=wait /opt/phenixdb/phenix sql mem: -e "SELECT 1"
 USER 8765
 VOLUME /var/lib/phenixdb
 EXPOSE 8765

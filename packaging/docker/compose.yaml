@@ -5,7 +5,7 @@
 #     sql /var/lib/phenixdb/data -e "CREATE USER admin PASSWORD '...' SUPERUSER"
 services:
   phenixdb:
-    image: phenixdb:0.1.0
+    image: phenixdb:0.5.0
     build:
       context: ../../target
       dockerfile: ../packaging/docker/Dockerfile

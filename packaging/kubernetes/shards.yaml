@@ -68,7 +68,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: first-user
-          image: phenixdb:0.1.0
+          image: phenixdb:0.5.0
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
@@ -89,7 +89,7 @@ spec:
             - {name: data, mountPath: /var/lib/phenixdb}
       containers:
         - name: phenixdb
-          image: phenixdb:0.1.0
+          image: phenixdb:0.5.0
           args:
             - --host=0.0.0.0
             - --tls-keystore=/tls/server.p12

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.phenixdb</groupId>
     <artifactId>phenix-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>phenix-embedded</artifactId>
@@ -85,6 +85,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Automatic-Module-Name>io.phenixdb.embedded</Automatic-Module-Name>
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>

@@ -2,6 +2,7 @@ package io.phenixdb.tools;
 
 import io.phenixdb.tools.compile.CompilationException;
 import io.phenixdb.tools.compile.IncrementalBuild;
+import io.phenixdb.tools.project.Module;
 import io.phenixdb.tools.project.Project;
 import io.phenixdb.tools.run.TestRun;
 import io.phenixdb.tools.run.TestTimes;
@@ -10,8 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The entry point for the launcher: {@code ROOT test|try [ARGUMENT...]}. The exit code is 1 if a
- * test fails, 2 for a wrong command line, and 4 if the sources do not compile.
+ * The entry point for the launcher: {@code ROOT test|try|compile [ARGUMENT...]}. The exit code is 1
+ * if a test fails, 2 for a wrong command line, and 4 if the sources do not compile.
  */
 public final class Main {
   private Main() {}
@@ -20,15 +21,7 @@ public final class Main {
     Project project = Project.read(Path.of(words[0]));
     Arguments arguments = new Arguments(List.of(words).subList(2, words.length));
     try {
-      TestTimes times = new TestTimes(project.root().resolve(".ci/test-times.tsv"));
-      TestPlan plan =
-          words[1].equals("try")
-              ? TryCommand.plan(project, arguments)
-              : TestCommand.plan(project, times, arguments);
-      new IncrementalBuild(project.sourceSets(), Main::say)
-          .compile(plan.tasks().stream().map(task -> task.module().test()).distinct().toList());
-      System.exit(
-          new TestRun(project, times, plan.options(), System.out).run(plan.tasks()) ? 0 : 1);
+      System.exit(run(project, words[1], arguments) ? 0 : 1);
     } catch (IllegalArgumentException e) {
       say(String.valueOf(e.getMessage()));
       System.exit(2);
@@ -36,6 +29,22 @@ public final class Main {
       say(String.valueOf(e.getMessage()));
       System.exit(4);
     }
+  }
+
+  private static boolean run(Project project, String command, Arguments arguments)
+      throws IOException, InterruptedException {
+    IncrementalBuild build = new IncrementalBuild(project.sourceSets(), Main::say);
+    if (command.equals("compile")) {
+      build.compile(project.modulesIn(arguments.operands()).stream().map(Module::main).toList());
+      return true;
+    }
+    TestTimes times = new TestTimes(project.root().resolve(".ci/test-times.tsv"));
+    TestPlan plan =
+        command.equals("try")
+            ? TryCommand.plan(project, arguments)
+            : TestCommand.plan(project, times, arguments);
+    build.compile(plan.tasks().stream().map(task -> task.module().test()).distinct().toList());
+    return new TestRun(project, times, plan.options(), System.out).run(plan.tasks());
   }
 
   private static void say(String message) {

@@ -1,6 +1,5 @@
 package io.phenixdb.tools;
 
-import io.phenixdb.tools.project.Module;
 import io.phenixdb.tools.project.Project;
 import io.phenixdb.tools.run.RunOptions;
 import io.phenixdb.tools.run.Suite;
@@ -40,7 +39,7 @@ final class TestCommand {
             : folders.isEmpty() ? EnumSet.of(Suite.QUICK) : EnumSet.allOf(Suite.class);
     List<Task> tasks = new ArrayList<>();
     for (String pattern : classPatterns(options.flags())) {
-      tasks.addAll(ClassPattern.tasks(pattern, modules(project, folders), suites));
+      tasks.addAll(ClassPattern.tasks(pattern, project.modulesIn(folders), suites));
     }
     build.ifPresent(number -> tasks.removeIf(task -> !times.isDue(task, number)));
     return new TestPlan(tasks, options);
@@ -53,19 +52,5 @@ final class TestCommand {
         .findAny()
         .map(flag -> List.of(flag.substring(CLASSES_FLAG.length()).split(",", -1)))
         .orElse(List.of("*"));
-  }
-
-  private static List<Module> modules(Project project, List<String> folders) {
-    for (String folder : folders) {
-      if (project.modulesIn(folder).isEmpty()) {
-        throw new IllegalArgumentException(
-            "there is no module '"
-                + folder
-                + "': name its folder, such as storage or integrations/jooq");
-      }
-    }
-    return folders.isEmpty()
-        ? project.modules()
-        : folders.stream().flatMap(each -> project.modulesIn(each).stream()).distinct().toList();
   }
 }

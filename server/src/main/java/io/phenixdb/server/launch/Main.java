@@ -5,6 +5,7 @@ import io.phenixdb.server.console.ConsoleCommand;
 import io.phenixdb.server.demo.Rehearsal;
 import io.phenixdb.server.http.ServerCommand;
 import io.phenixdb.server.mcp.McpCommand;
+import io.phenixdb.server.spi.ProductVersion;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;

@@ -1,7 +1,9 @@
 package io.phenixdb.server.rest;
 
+import io.phenixdb.server.spi.ProductVersion;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
 import org.eclipse.jetty.server.Request;
@@ -24,7 +26,11 @@ public final class ApiDescription extends AbstractHandler {
         throw new IllegalStateException("openapi.json is not in the jar");
       }
       response.setContentType("application/json");
-      page.transferTo(response.getOutputStream());
+      String text = new String(page.readAllBytes(), StandardCharsets.UTF_8);
+      response
+          .getOutputStream()
+          .write(
+              text.replace("@VERSION@", ProductVersion.current()).getBytes(StandardCharsets.UTF_8));
     }
   }
 }

@@ -26,8 +26,14 @@ class LauncherBuildTest {
       echo "$JAVA_HOME $*" >>"$NOTES/maven"
       for module in server benchmarks torture; do
         mkdir -p $module/target/lib $module/target/classes
-        cat storage/source >$module/target/phenix-$module-0.1.0.jar
+        cat storage/source >$module/target/phenix-$module-7.8.9.jar
         cat storage/source >$module/target/lib/library.jar
+      done
+      for flag in "$@"; do
+        case $flag in -Dphenix.describe=*)
+          mkdir -p sql-parser/target/generated-sources
+          echo '  main.classpath=own:junit.jar' >"${flag#*=}/phenix-tools.txt" ;;
+        esac
       done
       """;
 
@@ -52,17 +58,20 @@ class LauncherBuildTest {
     assumeTrue(Files.isExecutable(Path.of("/bin/sh")));
     root = Files.createDirectories(folder.resolve("checkout"));
     for (String module :
-        ".mvn jdbc-driver storage sql-parser planner executor cluster integrations integrations/s3 server sql-tests benchmarks torture"
+        ".mvn jdbc-driver storage sql-parser planner executor cluster integrations integrations/s3 server sql-tests benchmarks torture tools tools/src/main/java sql-parser/src/main/codegen jdbc-driver/src/main/resources"
             .split(" ")) {
       Files.writeString(Files.createDirectories(root.resolve(module)).resolve("pom.xml"), "");
     }
-    Files.writeString(root.resolve("pom.xml"), "");
+    Files.writeString(
+        root.resolve("pom.xml"),
+        "<revision>7.8.9</revision>\n<phenix.alias>0.1.0</phenix.alias>\n");
     Files.writeString(root.resolve("storage/source"), "first");
     Files.copy(Path.of("..", "phenix"), root.resolve("phenix"));
     Files.createSymbolicLink(root.resolve("docs"), Path.of("..", "docs").toAbsolutePath());
     script("bin/mvn", MAVEN);
     script("jdk/bin/java", JAVA);
-    script("jdk/bin/javac", "");
+    script("jdk/bin/javac", "while [ $1 != -d ]; do shift; done; mkdir -p \"$2\"");
+    Files.writeString(root.resolve("tools/src/main/java/Main.java"), "");
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
   }
 
@@ -81,7 +90,7 @@ class LauncherBuildTest {
     builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
     builder.environment().put("PHENIX_JVM_FOLDERS", "/nowhere");
     builder.environment().put("NOTES", folder.toString());
-    builder.environment().remove("PHENIX_AOT");
+    builder.environment().put("PHENIX_AOT", "wait");
     return builder;
   }
 
@@ -158,6 +167,33 @@ class LauncherBuildTest {
   }
 
   @Test
+  void aCommandDoesNotWaitForTheRecordingOfClasses() throws Exception {
+    Path gate = folder.resolve("gate");
+    assertEquals(0, new ProcessBuilder("mkfifo", gate.toString()).start().waitFor());
+    ProcessBuilder builder = launcher("check", "x");
+    builder.environment().remove("PHENIX_AOT");
+    assertFalse(output(builder).contains("-XX:AOTCache="));
+    ProcessHandle recorder;
+    try (OutputStream release = Files.newOutputStream(gate); // opens once the recording runs
+        Stream<Path> owners = Files.walk(root.resolve(".phenix/builds"))) {
+      Path owner = owners.filter(file -> file.endsWith("pid")).findAny().orElseThrow();
+      recorder = ProcessHandle.of(Long.parseLong(Files.readString(owner).strip())).orElseThrow();
+      release.write('\n');
+    }
+    recorder.onExit().join();
+    assertTrue(output(builder).contains("-XX:AOTCache="));
+  }
+
+  @Test
+  void onlyTheMavenArtifactsGetJavadocAndJarsKeepTheirReleasedPaths() throws Exception {
+    output(launcher("classpath"));
+    assertEquals("first", Files.readString(root.resolve("server/target/phenix-server-0.1.0.jar")));
+    assertTrue(output(launcher("install")).contains("phenix-embedded:7.8.9"));
+    assertTrue(notes("maven").get(0).contains("-Dphenix.jars.only"));
+    assertFalse(notes("maven").get(1).contains("-Dphenix.jars.only"));
+  }
+
+  @Test
   void aStubOnThePathIsNotTakenForTheJdk() throws Exception {
     script(
         "bin/java",
@@ -182,30 +218,28 @@ class LauncherBuildTest {
   }
 
   @Test
-  void testsAreChosenByKindAndModule() throws Exception {
-    output(launcher("test"));
-    output(launcher("test", "--long"));
-    output(launcher("test", "storage/", "integrations", "-Dtest=X"));
-    List<String> calls = notes("maven");
-    assertTrue(calls.get(0).endsWith("-Dphenix.tests=quick test"), calls.get(0));
-    assertTrue(calls.get(1).endsWith(" test-compile"), calls.get(1));
-    assertTrue(calls.get(2).endsWith("-Dphenix.compiled -Dphenix.tests=long verify"), calls.get(2));
-    String modules =
-        " -pl storage,integrations,integrations/s3 -am -Dphenix.test.modules=storage|integrations|integrations/s3 -Dtest=X";
-    assertTrue(calls.get(3).endsWith(" test-compile" + modules), calls.get(3));
-    assertTrue(calls.get(4).endsWith("=all verify" + modules), calls.get(4));
-    assertEquals(2, launcher("test", "nowhere").start().waitFor());
+  void testsNeedMavenOnlyAfterAChangeToAPomOrTheGrammar() throws Exception {
+    assertTrue(output(launcher("test", "--long")).endsWith(" test --long\n"));
+    Files.writeString(root.resolve("storage/source"), "second");
+    assertTrue(output(launcher("try", "windows")).contains(":junit.jar io.phenixdb.tools.Main "));
+    assertEquals(1, notes("maven").size());
+    for (String file : List.of("storage/pom.xml", "sql-parser/src/main/codegen/a.ftl")) {
+      Files.writeString(root.resolve(file), "changed");
+      output(launcher("try", "windows"));
+    }
+    assertEquals(3, notes("maven").size());
   }
 
   @Test
-  void whatWasCompiledWithoutChecksIsCompiledAgainForTheTests() throws Exception {
+  void whatWasCompiledWithoutChecksIsCompiledAgainByLint() throws Exception {
     script(
         "bin/mvn",
         MAVEN
             + "touch -t 209901010000 server/target/classes/A.class; mkdir -p server/target/maven-status torture/target/maven-status");
     output(launcher("classpath"));
     script("bin/mvn", "");
-    output(launcher("test"));
+    assertEquals(2, launcher("lint", "nowhere").start().waitFor());
+    output(launcher("lint"));
     assertFalse(Files.exists(root.resolve("server/target/maven-status")));
     assertTrue(Files.exists(root.resolve("torture/target/maven-status")));
   }

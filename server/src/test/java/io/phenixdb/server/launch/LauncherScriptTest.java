@@ -52,7 +52,9 @@ class LauncherScriptTest {
         List.of("demo", "sql", "server", "check", "test", "bench", "build", "dist", "classpath")) {
       assertTrue(help.output().contains("  " + command), command);
     }
-    assertEquals("PhenixDB 0.1.0\n", run(Map.of(), SCRIPT.toString(), "--version").output());
+    String version = run(Map.of(), SCRIPT.toString(), "--version").output();
+    String pom = Files.readString(SCRIPT.resolveSibling("pom.xml"));
+    assertTrue(pom.contains(version.replaceFirst("PhenixDB (\\S+)\n", "<revision>$1<")), version);
   }
 
   @Test

@@ -27,6 +27,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +42,6 @@ import picocli.CommandLine;
  */
 class PackagingTest {
   private static final Path PACKAGING = Path.of("..", "packaging");
-  private static final String VERSION = "0.1.0";
 
   private static List<JsonNode> yaml(String file) throws Exception {
     YAMLMapper mapper = new YAMLMapper();
@@ -64,6 +65,31 @@ class PackagingTest {
     List<String> texts = new ArrayList<>();
     array.forEach(element -> texts.add(element.asText()));
     return texts;
+  }
+
+  /** The root POM has the version. Pages on earlier releases may name theirs. */
+  @Test
+  void theManualAndTheManifestsNameTheCurrentVersion() throws Exception {
+    Pattern mention = Pattern.compile("(?:phenix[a-z0-9-]*[-:]|<version>)(\\d+\\.\\d+\\.\\d+)");
+    List<String> others = new ArrayList<>();
+    for (String place : List.of("README.md", "docs", "packaging/docker", "packaging/kubernetes")) {
+      try (Stream<Path> files = Files.walk(Artifacts.ROOT.resolve(place))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (!Artifacts.ROOT
+              .relativize(file)
+              .toString()
+              .matches(".*(release|upgrading|decisions).*")) {
+            Matcher found = mention.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+            while (found.find()) {
+              if (!found.group(1).equals(Artifacts.version())) {
+                others.add(file + ": " + found.group());
+              }
+            }
+          }
+        }
+      }
+    }
+    assertEquals(List.of(), others);
   }
 
   @Test
@@ -225,8 +251,10 @@ class PackagingTest {
       assertTrue(compose.path("volumes").has(volume.replaceFirst(":.*", "")), volume);
     }
     String image = Files.readString(file);
-    assertTrue(image.contains("phenix-" + VERSION + ".tar.gz"), image);
-    assertEquals(JsonNodeFactory.instance.textNode("phenixdb:" + VERSION), service.path("image"));
+    assertTrue(image.contains("phenix-" + Artifacts.version() + ".tar.gz"), image);
+    assertEquals(
+        JsonNodeFactory.instance.textNode("phenixdb:" + Artifacts.version()),
+        service.path("image"));
   }
 
   @Test

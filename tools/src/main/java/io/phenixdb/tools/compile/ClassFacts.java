@@ -90,7 +90,7 @@ record ClassFacts(ClassModel model) {
     }
     for (MethodModel method : model.methods()) {
       int flags = method.flags().flagsMask();
-      if ((flags & HIDDEN) == 0) {
+      if ((flags & HIDDEN) == 0 && !method.methodName().equalsString("<clinit>")) {
         lines.add(flags + " " + method.methodName() + method.methodType() + attributes(method));
       }
     }

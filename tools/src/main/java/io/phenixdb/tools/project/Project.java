@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +44,22 @@ public record Project(Path root, List<Module> modules) {
     return modules.stream().flatMap(module -> Stream.of(module.main(), module.test())).toList();
   }
 
-  /** The module in a folder and the modules below it; empty if there is none. */
-  public List<Module> modulesIn(String folder) {
-    Path wanted = root.resolve(folder).normalize();
-    return modules.stream().filter(module -> module.folder().startsWith(wanted)).toList();
+  /** The modules in some folders and below them, or all modules if there is no folder. */
+  public List<Module> modulesIn(List<String> folders) {
+    Set<Module> found = new LinkedHashSet<>();
+    for (String folder : folders.isEmpty() ? List.of(".") : folders) {
+      Path wanted = root.resolve(folder).normalize();
+      List<Module> below =
+          modules.stream().filter(each -> each.folder().startsWith(wanted)).toList();
+      if (below.isEmpty()) {
+        throw new IllegalArgumentException(
+            "there is no module '"
+                + folder
+                + "': name its folder, such as storage or integrations/jooq");
+      }
+      found.addAll(below);
+    }
+    return List.copyOf(found);
   }
 
   private record Description(Map<String, String> values) {

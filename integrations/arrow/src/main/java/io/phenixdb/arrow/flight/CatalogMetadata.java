@@ -10,7 +10,7 @@ import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
-import io.phenixdb.server.launch.ProductVersion;
+import io.phenixdb.server.spi.ProductVersion;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;

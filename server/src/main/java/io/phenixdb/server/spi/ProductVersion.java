@@ -1,4 +1,4 @@
-package io.phenixdb.server.launch;
+package io.phenixdb.server.spi;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,8 @@
-package io.phenixdb.sqltests.driver;
+package io.phenixdb.sqltests.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
@@ -15,15 +14,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,20 +34,10 @@ class ThinJarTest {
   private static final long MOST_BYTES = 8L << 20;
   private static Path jar = Path.of("");
 
-  /** The jar is there once jdbc-driver was packaged, as {@code mvn verify} does before this. */
   @BeforeAll
-  static void find() throws IOException {
-    Path target = Path.of("..", "jdbc-driver", "target");
-    List<Path> found = new ArrayList<>();
-    if (Files.isDirectory(target)) {
-      try (Stream<Path> files = Files.list(target)) {
-        files
-            .filter(file -> file.getFileName().toString().matches("phenix-jdbc-[\\d.]+\\.jar"))
-            .forEach(found::add);
-      }
-    }
-    assumeTrue(found.size() == 1, "jdbc-driver is not packaged");
-    jar = found.get(0);
+  @Timeout(Artifacts.BUILD_SECONDS)
+  static void build() throws Exception {
+    jar = Artifacts.jar("jdbc-driver", "phenix-jdbc");
   }
 
   @Test

@@ -1,7 +1,6 @@
-package io.phenixdb.sqltests.driver;
+package io.phenixdb.sqltests.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,19 +10,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The jar with everything in it, on a class path where other versions of its libraries go first.
  */
 @Tag("long")
+@Timeout(Artifacts.BUILD_SECONDS)
 class AllInOneJarTest {
-  private static final Path TARGET = Path.of("..", "server", "target");
-
   /** Classes whose members other versions do not have. */
   private static final List<String> OTHERS =
       List.of(
@@ -31,20 +29,6 @@ class AllInOneJarTest {
           "org.apache.calcite.avatica.AvaticaConnection",
           "com.google.common.collect.ImmutableList",
           "com.fasterxml.jackson.databind.ObjectMapper");
-
-  /** The jar is there once the server was packaged, as {@code mvn verify} does before this. */
-  private static Path jar() throws IOException {
-    List<Path> found = new ArrayList<>();
-    if (Files.isDirectory(TARGET)) {
-      try (Stream<Path> files = Files.list(TARGET)) {
-        files
-            .filter(file -> file.getFileName().toString().matches("phenix-[\\d.]+\\.jar"))
-            .forEach(found::add);
-      }
-    }
-    assumeTrue(found.size() == 1, "the server is not packaged");
-    return found.getFirst();
-  }
 
   private static void compileOthers(Path folder) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("-d", folder.toString()));
@@ -69,7 +53,7 @@ class AllInOneJarTest {
 
   @Test
   void itRunsBesideOtherVersionsOfItsLibraries(@TempDir Path folder) throws Exception {
-    Path jar = jar();
+    Path jar = Artifacts.jar("server", "phenix");
     compileOthers(folder);
     Process console =
         new ProcessBuilder(
