@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  *
  * <p>The step sets {@link ShardSetting#SHARD_PLANNED_NODES}. It is therefore taken at most once for
  * each change of the nodes, and cannot alternate with splits. Confined to one thread.
+ *
+ * <p>Equal shards stay level whichever node leads which. Load alone triggers nothing, since that
+ * would undo the split of a hot shard.
  */
 final class Resharding {
   /** With this many shards for each node, moving whole shards is precise enough. */

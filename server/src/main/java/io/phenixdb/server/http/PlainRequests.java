@@ -23,6 +23,8 @@ import org.eclipse.jetty.util.component.Graceful;
  * <p>These requests are admitted, timed and paced like all others. Nothing is refused here: a
  * request that is not admitted goes to the handlers, which refuse it. This class is a handler only
  * so that a server that stops waits for it.
+ *
+ * <p>A new rule for HTTP requests must be added here as well as to a handler.
  */
 final class PlainRequests extends AbstractHandler implements Graceful {
   private final FrameService frames;

@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * Polls briefly for a client's next request before its thread blocks. A nearby client answers in
  * less time than it takes to sleep and be woken. For a client that does not, polling backs off
  * exponentially. Confined to one connection.
+ *
+ * <p>Polling also pauses once a yield has lost a whole time slice, since beside long statements it
+ * would triple the p99 latency.
  */
 final class RequestPoller {
   private static final long POLL_NANOS = 50_000;

@@ -4,6 +4,9 @@
  * io.phenixdb.server.spi.GraphQlService}, and the server finds it through {@link
  * java.util.ServiceLoader}. Logins and limits stay in the server.
  *
+ * <p>Arrow stays at 18.2, the last release on protobuf 3, which Avatica needs on the same class
+ * path.
+ *
  * <p>Internal: not part of the public API.
  */
 @NullMarked

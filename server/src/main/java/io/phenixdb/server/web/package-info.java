@@ -7,6 +7,10 @@
  * <p>The page itself is in the resources beside this package: plain ES modules, {@code main.js}
  * first.
  *
+ * <p>There is no framework or bundler, which would bring a second toolchain. The page uses its own
+ * JSON calls, because with Avatica's protocol its scripts would have to hold a password or a
+ * connection id.
+ *
  * <p>Internal: not part of the public API.
  */
 @NullMarked

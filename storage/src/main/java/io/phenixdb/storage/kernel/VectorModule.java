@@ -10,6 +10,9 @@ import java.util.List;
  * time, and takes most of a second longer to its first row. The launcher therefore leaves the
  * module out and exports {@code jdk.internal.module} instead, by which it is loaded when it is
  * needed.
+ *
+ * <p>That package is no public interface, so this is done only on JDK 25, and not while classes are
+ * being recorded.
  */
 public final class VectorModule {
   private static final String NAME = "jdk.incubator.vector";

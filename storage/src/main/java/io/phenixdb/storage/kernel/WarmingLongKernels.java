@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * it, code over that API is a hundred times slower than a plain loop, which would cost the first
  * queries of a process seconds. After enough rows, another thread therefore warms it up on
  * synthetic rows, and it is used from then on. Both give the same results. Thread-safe.
+ *
+ * <p>Vector distances have no such start, because scalar loops round differently and an answer
+ * would depend on the age of the process.
  */
 final class WarmingLongKernels implements LongKernels {
   /** The one of this process: what is compiled is so for all its databases. */

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * <p>A group is synced when one of its batches asks for {@link Durability#ON}; otherwise the thread
  * syncs later, after {@code groupMillis} or a second. After a failed write or sync nothing is
  * acknowledged any more.
+ *
+ * <p>Always writing on the log's thread would cost a lone committer two context switches. Whoever
+ * releases the write lock must look into the queue afterwards, which only {@code unlock} does.
  */
 final class GroupWriter {
   private static final Logger LOGGER = LoggerFactory.getLogger(GroupWriter.class);

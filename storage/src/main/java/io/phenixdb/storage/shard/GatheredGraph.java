@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Rows are never removed. The owner replaces the graph when {@link #isMostlyDeleted}. It holds
  * only memory that the garbage collector frees, so it is never closed.
+ *
+ * <p>A traversal that advanced through the shards would take a round trip for each hop, and a
+ * second implementation of every path mode and algorithm.
  */
 final class GatheredGraph {
   /** Fewer deleted rows are no reason to build the adjacency again. */

@@ -1,7 +1,6 @@
 /**
  * A discrete-event simulation of a large cluster with shards, calibrated on five real processes.
- * docs/internals/shard-simulation.md says which parts are the product's code and which are
- * modelled.
+ * torture/README.md says which parts are the product's code and which are modelled.
  */
 @NullMarked
 package io.phenixdb.torture.shard;

@@ -3,6 +3,9 @@
  * own. What waits is what the tables say, so nothing has to be kept. Uses {@code session} and
  * {@code setting}.
  *
+ * <p>Each row is filled by an UPDATE of its own, so a writer waits for at most one commit, and a
+ * text that the model refuses fails alone.
+ *
  * <p>Internal: not part of the public API.
  */
 @NullMarked

@@ -13,6 +13,10 @@ import java.util.Map;
 /**
  * The effect of an index during a period, compared with the same calls before it existed.
  *
+ * <p>An index cannot be hidden from writers, so periods are compared, and statements on other
+ * tables are the control. A wrongly kept index is dropped by its running balance, but a wrongly
+ * rejected one is missing for a day, so rejection needs more evidence.
+ *
  * @param calls of the statements that use it, or that it was built for
  * @param readersWithoutNanos what those calls would have taken without it
  * @param writeNanos what it has added to the writes of its table

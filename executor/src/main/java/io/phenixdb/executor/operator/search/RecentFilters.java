@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries never become wrong, because row versions are immutable. Newer rows are tested on
  * demand, and deleted rows are invisible to searches.
+ *
+ * <p>A filter is cached only if its functions declare that it accepts the same rows for every
+ * session at every time.
  */
 public final class RecentFilters {
   private static final long MOST_BYTES = 64L << 20;

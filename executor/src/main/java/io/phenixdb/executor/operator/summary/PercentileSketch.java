@@ -13,6 +13,9 @@ import java.util.Arrays;
  *
  * <p>Departures: a bucket is a double without its last {@code shift} bits, so no logarithm is taken
  * and bytes are equal on all machines; and a few distinct values are kept exactly.
+ *
+ * <p>Its state depends only on the values, not on their order or on how they were split, so stored
+ * and parallel results agree. That rules out t-digest and KLL.
  */
 public final class PercentileSketch implements Summary {
   private static final int MAX_EXACT = 128;

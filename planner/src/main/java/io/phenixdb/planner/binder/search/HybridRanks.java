@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A view or a subquery has no key, so it is replaced by its ranked rows.
+ *
+ * <p>As an ordinary query, a fusion gets policies, tiers, snapshots and EXPLAIN without code of its
+ * own. Its number of candidates does not follow the LIMIT, since more candidates for a later page
+ * would change the scores of an earlier one.
  */
 public final class HybridRanks extends SqlShuttle {
   private final Predicate<SqlCall> isRank;

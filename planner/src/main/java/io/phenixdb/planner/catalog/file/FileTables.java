@@ -3,7 +3,12 @@ package io.phenixdb.planner.catalog.file;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
-/** Resolves external files and their schemas. The caller checks privileges. Thread-safe. */
+/**
+ * Resolves external files and their schemas. The caller checks privileges. Thread-safe.
+ *
+ * <p>Types are inferred from the beginning of a file, since reading all of it would double the time
+ * of a load. A later value that does not fit is an error.
+ */
 @FunctionalInterface
 public interface FileTables {
   /** Finds none. */

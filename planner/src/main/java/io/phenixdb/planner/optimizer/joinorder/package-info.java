@@ -8,6 +8,11 @@
  * greedy order. We enumerate connected subsets by their bit sets instead of by neighbourhoods: with
  * at most ten inputs that is as fast and simpler.
  *
+ * <p>Outer joins, aggregates, graph expansions and searches keep their place, as inputs of a group
+ * of inner joins. An order is changed only for an estimated gain of a fifth, so that plans do not
+ * flip. Estimates come from samples taken at planning time, because statistics kept by commits
+ * would slow writers, and those of a background job would be missing for the first plan.
+ *
  * <p>Internal: not part of the public API.
  */
 @NullMarked

@@ -20,6 +20,9 @@ import org.apache.calcite.tools.RelBuilder;
  *
  * <p>Each one that reads no outer row is decorrelated separately, because Calcite confuses the
  * columns of consecutive ones.
+ *
+ * <p>The class that does this is experimental in Calcite, so an upgrade must run the random
+ * queries.
  */
 final class LateralJoins extends RelHomogeneousShuttle {
   private final RelBuilder builder;

@@ -3,6 +3,9 @@ package io.phenixdb.storage.catalog.access;
 /**
  * The catalog entry of a token. The token itself cannot be computed from it.
  *
+ * <p>A backup holds nothing from which a token could be made, and a token cannot be widened because
+ * it does not carry its limits.
+ *
  * @param name unique in the database
  * @param parent the name of the token that created it, or empty
  * @param expiresMillis in milliseconds since 1970

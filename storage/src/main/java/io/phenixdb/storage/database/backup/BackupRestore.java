@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * Restores a backup into a new directory: the newest state at or before the target time, and the
  * log up to that time, which recovery replays. MANIFEST.json is written last; without it the
  * directory is no database.
+ *
+ * <p>A restore never replaces an open database: that would be a second kind of recovery, and a
+ * failed one would cost what was left.
  */
 public final class BackupRestore {
   private final Encryption encryption;

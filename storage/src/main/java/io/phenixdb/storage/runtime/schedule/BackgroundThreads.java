@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The threads that run the background tasks of all databases in the process. There is one for each
  * task that is running, and a few that wait, so a blocked task delays no other. Thread-safe.
+ *
+ * <p>A fixed number of threads would let index builds delay checkpoints, and virtual threads would
+ * occupy the carriers that connections need. The pool is static because embedded databases have no
+ * common owner. A task must keep no thread-local state between runs.
  */
 final class BackgroundThreads {
   static final BackgroundThreads OF_PROCESS = new BackgroundThreads();

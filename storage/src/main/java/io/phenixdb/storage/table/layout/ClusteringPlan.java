@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
  * The groups of a table's segments in which clustering by a column would at least halve what the
  * recent scans read.
  *
+ * <p>Rows are divided by range and keep their ids. A true sort would need new ids, which would
+ * conflict with writers, rebuild every index and show in the change feed.
+ *
  * @param gains the largest first
  * @param rowsRead by the scans in all groups
  */

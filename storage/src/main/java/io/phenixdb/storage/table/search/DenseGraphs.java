@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The last dense graphs that algorithms have run on, for as long as the tables stay as they were
  * and memory is not short: copying the visible edges into arrays takes longer than most algorithms
  * on them. Thread-safe.
+ *
+ * <p>A reader either sees exactly the row versions that were copied or builds its own arrays, so
+ * the cache needs no visibility rule.
  */
 final class DenseGraphs {
   /** In place of vertex tables: all vertices, by ascending id instead of by table and key. */

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Watches one column of a segment that is being written: as long as its values ascend it keeps them
  * to fit a model to. Confined to one thread.
+ *
+ * <p>A model is kept if its largest error leaves at most a sixteenth of the rows to search. It only
+ * says where a search begins, so a bad guess costs time and never an answer.
  */
 final class SortedColumnDetector {
   /** With fewer rows nothing is to be gained. */
@@ -18,7 +21,7 @@ final class SortedColumnDetector {
 
   /**
    * A model is kept when it narrows the search to a sixteenth of the rows: about there a guess and
-   * a short search cost as much as a long search (docs/decisions/0050).
+   * a short search cost as much as a long search.
    */
   private static final int MIN_NARROWING = 16;
 

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the matches of a pattern with cycles, by {@link PatternBinding}. Used once; several
  * threads bind the first vertex to different ones.
+ *
+ * <p>This is a worst-case optimal join (Ngo, Ré and Rudra, 2013). Binary joins would build all
+ * paths of two edges, which near hubs far outnumber the matches.
  */
 final class CyclicMatches {
   private static final int CHECK_MASK = (1 << 12) - 1;
