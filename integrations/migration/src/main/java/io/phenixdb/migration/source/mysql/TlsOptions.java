@@ -1,14 +1,14 @@
 package io.phenixdb.migration.source.mysql;
 
 import io.phenixdb.migration.model.MigrationException;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 record TlsOptions(Driver driver, @Nullable Mode mode, TrustedCertificates trusted) {
   private static final Set<String> MODE_OPTIONS =
       Set.of("sslmode", "ssl", "usessl", "requiressl", "verifyservercertificate");
+  private static final Map<String, Mode> SWITCHES =
+      Map.of(
+          "requiressl", Mode.REQUIRED,
+          "verifyservercertificate", Mode.VERIFY_CA,
+          "sslverifyservercert", Mode.VERIFY_IDENTITY);
 
   /** The JDBC drivers, in the order of preference. */
   enum Driver {
@@ -62,17 +67,27 @@ record TlsOptions(Driver driver, @Nullable Mode mode, TrustedCertificates truste
       }
     });
     TrustedCertificates trusted = TrustedCertificates.of(options);
-    Mode mode =
-        Stream.of(
-                options.get("sslmode") instanceof String name ? named(name) : null,
-                ofSwitch(options, driver),
-                isOn(options, "requiressl") ? Mode.REQUIRED : null,
-                isOn(options, "verifyservercertificate") ? Mode.VERIFY_CA : null,
-                isOn(options, "sslverifyservercert") ? Mode.VERIFY_IDENTITY : null)
-            .flatMap(Stream::ofNullable)
-            .max(Comparator.naturalOrder())
-            .orElse(trusted.isDefault() ? null : Mode.VERIFY_CA);
-    return new TlsOptions(driver, mode, trusted);
+    List<Mode> asked = requestedModes(options, driver);
+    if (asked.isEmpty() && !trusted.isDefault()) {
+      asked.add(Mode.VERIFY_CA);
+    }
+    return new TlsOptions(driver, asked.isEmpty() ? null : Collections.max(asked), trusted);
+  }
+
+  private static List<Mode> requestedModes(Map<String, String> options, Driver driver) {
+    List<Mode> modes = new ArrayList<>();
+    if (options.get("sslmode") instanceof String name) {
+      modes.add(named(name));
+    }
+    if (options.containsKey("usessl") || options.containsKey("ssl")) {
+      modes.add(ofSwitch(options, driver));
+    }
+    SWITCHES.forEach((name, mode) -> {
+      if (isOn(options, name)) {
+        modes.add(mode);
+      }
+    });
+    return modes;
   }
 
   private static String folded(String name) {
@@ -94,9 +109,9 @@ record TlsOptions(Driver driver, @Nullable Mode mode, TrustedCertificates truste
   }
 
   /** The older option {@code useSSL}, with which only MariaDB's driver verifies. */
-  private static @Nullable Mode ofSwitch(Map<String, String> options, Driver driver) {
+  private static Mode ofSwitch(Map<String, String> options, Driver driver) {
     if (!isOn(options, "usessl") && !isOn(options, "ssl")) {
-      return options.containsKey("usessl") || options.containsKey("ssl") ? Mode.DISABLED : null;
+      return Mode.DISABLED;
     }
     if (driver == Driver.MYSQL
         || isOn(options, "trustservercertificate")
