@@ -5,6 +5,7 @@ import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.query.MaterializedWithItem;
+import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -232,6 +233,7 @@ final class QueryText {
 
   private String from(SqlNode source) {
     return switch (source) {
+      case OnlyName table -> "ONLY " + name(table);
       case SqlIdentifier table -> name(table);
 
       case SqlJoin join when join.getJoinType() == JoinType.COMMA ->
