@@ -38,6 +38,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -640,9 +641,12 @@ public final class ExecutionContext implements EvaluationContext {
    * @param tables the names of the working tables that the computation reads
    */
   public <T> T once(Object key, List<String> tables, Supplier<T> compute) {
-    return tables.isEmpty()
-        ? once(key, compute)
-        : onceValues().get(key, () -> tables.stream().map(workingTables::get).toList(), compute);
+    if (tables.isEmpty()) {
+      return once(key, compute);
+    }
+    Supplier<List<?>> current =
+        () -> tables.stream().map(name -> Optional.ofNullable(workingTable(name))).toList();
+    return onceValues().get(key, current, compute);
   }
 
   private OnceValues onceValues() {

@@ -160,7 +160,7 @@ final class ClientConnection implements Runnable {
         case IOException gone -> throw gone;
         case UncheckedIOException gone -> throw gone;
         case null -> throw InternalErrors.reported(e);
-        default -> throw InternalErrors.reported(e.getCause());
+        case Throwable cause -> throw InternalErrors.reported(cause);
       }
     }
   }
