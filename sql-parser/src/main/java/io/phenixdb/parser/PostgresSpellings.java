@@ -4,6 +4,7 @@ import io.phenixdb.parser.grammar.BuiltInMarks;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.SqlTokens.Kind;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ final class PostgresSpellings {
   private static final Set<String> LOOKED_UP_TYPES =
       Set.of(
           """
-          name oid tid xid int2vector oidvector refcursor regclass regnamespace regproc \
+          bpchar name oid tid xid int2vector oidvector refcursor regclass regnamespace regproc \
           regprocedure regrole regtype cidr inet macaddr money xml point line lseg box path polygon \
           circle int4range int8range numrange daterange tsrange tstzrange int4multirange \
           int8multirange nummultirange datemultirange tsmultirange tstzmultirange\
@@ -191,12 +192,21 @@ final class PostgresSpellings {
     String name = ahead.identifier();
     boolean call = nextIs(ahead, '(');
     boolean system = token.is("pg_catalog");
-    boolean typeName = LOOKED_UP_TYPES.contains(name) && !call && ahead.kind() != Kind.STRING;
-    if (!isBuiltIn(name, call) || (system && typeName)) {
+    if (!isBuiltIn(name, call)) {
       return null;
+    }
+    if (system && !call && (LOOKED_UP_TYPES.contains(name) || name.startsWith("_"))) {
+      return ahead.kind() == Kind.STRING ? castOfText(name, ahead) : null;
     }
     token = dot;
     return system && call && !LARGE_OBJECT_FUNCTIONS.contains(name) ? BuiltInMarks.COMMENT : "";
+  }
+
+  /** The grammar takes no schema before the type of a literal, so the literal becomes a cast. */
+  private String castOfText(String type, SqlTokens text) {
+    token = text;
+    String literal = Objects.requireNonNullElse(plainString(), text.text());
+    return "CAST(" + literal + " AS pg_catalog." + type + ")";
   }
 
   private boolean isBuiltIn(String name, boolean call) {

@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class GrammarSupport extends Lookahead {
 
+  /** Syntax that looks like a call. PostgreSQL takes no schema before these words. */
+  private static final Set<String> SPECIAL_FORMS =
+      Set.of("coalesce", "nullif", "greatest", "least", "grouping");
+
   /**
    * Whether the parenthesised expression just parsed was a difference: only then is a following
    * unit an interval qualifier, as in {@code (a - b) DAY}, and no alias.
@@ -336,6 +340,12 @@ abstract class GrammarSupport extends Lookahead {
     };
   }
 
+  private boolean isBuiltIn(SqlIdentifier function) {
+    return function.isSimple()
+        && (builtIns.has(function.getParserPosition())
+            || (SPECIAL_FORMS.contains(function.getSimple()) && !function.isComponentQuoted(0)));
+  }
+
   /** The second argument of NORMALIZE may be a keyword. */
   @Override
   protected SqlCall createCall(
@@ -355,9 +365,7 @@ abstract class GrammarSupport extends Lookahead {
               form.getSimple().toUpperCase(Locale.ROOT), form.getParserPosition());
     }
     SqlIdentifier function =
-        name.isSimple() && builtIns.has(name.getParserPosition())
-            ? new BuiltInName(name.getSimple(), name.getParserPosition())
-            : name;
+        isBuiltIn(name) ? new BuiltInName(name.getSimple(), name.getParserPosition()) : name;
     return super.createCall(function, position, category, quantifier, operands);
   }
 }

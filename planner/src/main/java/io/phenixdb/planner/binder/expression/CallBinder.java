@@ -159,13 +159,15 @@ final class CallBinder {
   private RexNode notBuiltIn(SqlCall call, List<RexNode> arguments) {
     String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
     SqlParserPos position = call.getParserPosition();
+    SqlIdentifier builtIn =
+        new SqlIdentifier(List.of(SystemTableDefinitions.PG_CATALOG, name), position);
     SqlTypeNameSpec type =
         switch (name) {
           case "date" -> new SqlBasicTypeNameSpec(SqlTypeName.DATE, position);
           case "name", "oid", "regclass", "regtype" ->
-              new SqlUserDefinedTypeNameSpec(name, position);
+              new SqlUserDefinedTypeNameSpec(builtIn, position);
           case String figure when FIGURES.contains(figure.toUpperCase(Locale.ROOT)) ->
-              new SqlUserDefinedTypeNameSpec(name, position);
+              new SqlUserDefinedTypeNameSpec(builtIn, position);
           case "text", "bool", "int2", "int4", "int8", "float4", "float8", "tsvector" ->
               TypeNames.resolve(
                   new SqlIdentifier(name, position),
