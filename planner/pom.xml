@@ -12,7 +12,6 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-parser</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-storage</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -28,7 +28,6 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-s3</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>

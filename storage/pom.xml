@@ -10,8 +10,7 @@
   <name>PhenixDB storage</name>
   <properties>
     <phenix.module.options>--add-modules=jdk.incubator.vector</phenix.module.options>
-    <!-- The Vector API needs the optimizing compiler. -->
-    <phenix.test.jit.quick>${phenix.test.jit.optimizing}</phenix.test.jit.quick>
+    <!-- The SIMD kernels are used only with the optimizing compiler. -->
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>
@@ -23,7 +22,6 @@
     <dependency><groupId>net.openhft</groupId><artifactId>chronicle-queue</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

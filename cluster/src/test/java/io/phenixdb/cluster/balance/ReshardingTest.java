@@ -8,8 +8,10 @@ import io.phenixdb.storage.catalog.ShardMap;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ReshardingTest extends ClusterModel {
   @Test
   void anyNumberOfShardsIsLeveledAfterANodeIsAdded() {

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements that share the plan of their template answer as those that are planned alone. */
+@Tag("long")
 class AdHocStatementTest {
   private final Database shared = EmbeddedDatabase.open(DatabaseOptions.inMemory());
   private final Database alone = EmbeddedDatabase.open(DatabaseOptions.inMemory());

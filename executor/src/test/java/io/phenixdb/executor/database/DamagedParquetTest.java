@@ -20,10 +20,12 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files as other programs write them, with bytes that went wrong: COPY ends, and the JVM lives. */
+@Tag("long")
 class DamagedParquetTest {
   private static final int ROWS = 40;
 

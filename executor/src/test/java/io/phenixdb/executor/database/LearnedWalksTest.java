@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whether the next step of somebody who walks from page to page is known beforehand. */
+@Tag("long")
 class LearnedWalksTest {
   private static final int PAGES = 60;
   private static final int LINKS = 12;

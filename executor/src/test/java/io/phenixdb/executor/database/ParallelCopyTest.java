@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Long CSV files, which are read in pieces by several threads, against what was written. */
+@Tag("long")
 class ParallelCopyTest {
   private static final int ROWS = 40_000;
 

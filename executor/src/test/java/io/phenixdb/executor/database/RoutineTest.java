@@ -12,9 +12,11 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class RoutineTest {
 
   /** Once from the log, and once from the manifest. */

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No statement takes unbounded time or memory, wherever it spends them. */
+@Tag("long")
 class StatementLimitsTest {
   private static final String DIGITS = "9".repeat(140_000);
 
@@ -112,7 +113,6 @@ class StatementLimitsTest {
   }
 
   @Test
-  @Tag("long")
   void theLongestChainsOfOperatorsWork() {
     assertEquals(500, value(session, "SELECT " + "id + ".repeat(499) + "1 FROM t WHERE id = 1"));
     assertEquals(

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys WITHOUT OVERLAPS under several sessions, and FOR PORTION OF against days one by one. */
+@Tag("long")
 class ValidTimeTest {
   private static final String OVERLAPS =
       "SELECT a.id, a.f, a.t, b.f, b.t FROM stay a JOIN stay b ON a.id = b.id AND a.f < b.f"

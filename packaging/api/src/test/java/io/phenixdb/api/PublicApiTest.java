@@ -13,18 +13,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
+@Tag("required")
 class PublicApiTest {
   private static final Path ROOT = Path.of("..", "..");
   private static final String INTERNAL = "<p>Internal: not part of the public API";
 
   /** Modules that no user gets. */
   private static final Set<String> NOT_SHIPPED =
-      Set.of("benchmarks", "sql-tests", "torture", "integrations/testing");
+      Set.of("benchmarks", "sql-tests", "tools", "torture", "integrations/testing");
 
   @TempDir private Path folder;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("long")
 class ReservedWordsTest {
 
   /** Words that the grammar cannot allow at a place, as docs/reference/grammar.md lists them. */
@@ -65,7 +66,6 @@ class ReservedWordsTest {
 
   @ParameterizedTest
   @MethodSource("places")
-  @Tag("long")
   void everyWordOfOurOwnTokensIsAName(String place) {
     assertEquals(Set.of(), unusable(place, ownWords()));
   }

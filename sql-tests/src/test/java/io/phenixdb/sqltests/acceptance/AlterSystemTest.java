@@ -11,12 +11,14 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings that hold for all sessions, embedded and on a server. */
+@Tag("long")
 class AlterSystemTest {
   private static final String STATE =
       "SELECT setting, source, system_setting, context, pending_restart FROM sys.settings WHERE name = '%s'";

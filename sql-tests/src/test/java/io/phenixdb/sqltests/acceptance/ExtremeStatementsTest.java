@@ -15,10 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Statements that are too large, too deep or too much: an error, and the session goes on. */
+@Tag("long")
 class ExtremeStatementsTest {
   @TempDir Path folder;
   private Connection connection;

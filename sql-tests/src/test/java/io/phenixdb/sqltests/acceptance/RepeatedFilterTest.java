@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Searches whose filter comes again and again while rows come, change and go: each answer is that
  * of a sort over the rows that its transaction sees.
  */
+@Tag("long")
 class RepeatedFilterTest {
   private static final int ROWS = 2_000;
   private static final String SEARCH =

@@ -29,6 +29,8 @@ class EquivalenceTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("long")
+  @Tag("required")
   void everyTypeGivesTheSameAnswersEverywhere() throws Exception {
     run(SEED, true);
   }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What commit 835ff1d5 stored, by the statements of {@code released/835ff1d5.sql}. The answers are
  * those that it gave itself.
  */
+@Tag("required")
 class ReleasedDataTest {
   private static final Map<String, String> ANSWERS = new LinkedHashMap<>();
 

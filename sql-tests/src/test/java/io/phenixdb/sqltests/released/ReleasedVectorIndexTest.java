@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 0cf23f79 wrote them with the same code.
  */
 @Tag("long")
+@Tag("required")
 class ReleasedVectorIndexTest {
   @TempDir Path folder;
 

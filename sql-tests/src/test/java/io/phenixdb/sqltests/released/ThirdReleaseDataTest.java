@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * those of {@link SecondReleaseDataTest}. It was killed after the last one.
  */
 @Tag("long")
+@Tag("required")
 class ThirdReleaseDataTest {
   private static final String ANSWERS =
       """

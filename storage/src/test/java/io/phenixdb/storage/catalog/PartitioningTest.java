@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PartitioningTest {
   private static final Partitioning NO_RANGES =
       new Partitioning(List.of(1), false, null, List.of(), false, List.of());

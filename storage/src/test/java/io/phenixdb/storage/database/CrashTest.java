@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process that commits, checkpoints and moves rows, and looks for what it acknowledged. */
+@Tag("long")
 class CrashTest {
   @TempDir Path folder;
 
@@ -30,7 +31,6 @@ class CrashTest {
   }
 
   @Test
-  @Tag("long")
   void noAcknowledgedCommitIsLostInManyKills() throws Exception {
     long seed = System.nanoTime();
     System.out.println("seed " + seed);

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What may happen while the rows of a large commit are being written to the log. */
+@Tag("long")
 final class EarlyRowsTest {
   private static final int ROWS = 40_000;
   private static final int BATCH = 1_000;
@@ -244,7 +245,6 @@ final class EarlyRowsTest {
   }
 
   @Test
-  @Tag("long")
   void theKeysOfManyLoadsAreMerged() throws IOException {
     padding = "x".repeat(20);
     for (int i = 0; i < 10; i++) {
@@ -260,7 +260,6 @@ final class EarlyRowsTest {
 
   /** A log file above 2 GiB cannot be read. */
   @Test
-  @Tag("long")
   void aRestoreSplitsItIntoFilesOfTheUsualSize() throws IOException {
     engine.close();
     padding = "x".repeat(2_000);

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random transactions, freezes, tier moves and reopenings against a sorted map. */
+@Tag("long")
 class EngineModelTest {
   private static final TableDefinition TABLE =
       Tables.table(1, "t")
@@ -71,7 +72,6 @@ class EngineModelTest {
     run(seed, false, 70);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 4})
   void aDirectoryBehavesLikeASortedMapWithMoreSeeds(long seed) {
@@ -85,7 +85,6 @@ class EngineModelTest {
   }
 
   @Test
-  @Tag("long")
   void manyLongRunsBehaveLikeASortedMap() {
     for (int i = 0; i < Integer.getInteger("phenix.test.scale", 1); i++) {
       model.clear();

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The files of vector indexes: written by checkpoints, used by openings, never needed. */
+@Tag("long")
 class IndexFilesTest {
   private static final int DIMENSION = 8;
   private static final int ROWS = 6_000;
@@ -160,7 +161,6 @@ class IndexFilesTest {
 
   @ParameterizedTest
   @EnumSource(value = Method.class)
-  @Tag("long")
   void anInterruptedBuildGoesOnWhereItWasSaved(Method method) {
     VectorIndexDefinition index = Tables.vectorIndex(2, method);
     int rows = 100_000;
@@ -186,7 +186,6 @@ class IndexFilesTest {
   }
 
   @Test
-  @Tag("long")
   void aWaitForANewIndexEndsWhenItIsArrangedOrNobodyArrangesIt() {
     VectorIndexDefinition index = Tables.vectorIndex(2, Method.HNSW);
     int rows = 80_000;
@@ -260,7 +259,6 @@ class IndexFilesTest {
   }
 
   @Test
-  @Tag("long")
   void aRestoredBackupHasItsIndexes() throws IOException {
     VectorIndexDefinition index = Tables.vectorIndex(2, Method.RPI);
     create(index);

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sorted keys that outlive the process: one key is a number, the other a text. */
+@Tag("long")
 class KeyFilesTest {
   private static final int ROWS = 30_000;
   private static final int BATCH = 1_000;
@@ -172,7 +173,6 @@ class KeyFilesTest {
     }
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 3})
   void afterAnyEndTheKeysAreThoseOfTheRowsWithMoreSeeds(long seed) throws IOException {

@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Under random inserts, updates, deletes, rollbacks and crashes each search finds what a look at
  * every visible row finds, and these rows are the ones that were committed.
  */
+@Tag("long")
 class TextSearchModelTest {
   private static final TableDefinition TURN =
       Tables.table(1, "turn")
@@ -300,7 +301,6 @@ class TextSearchModelTest {
     engine.close();
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 3})
   void searchesFindWhatALookAtEachVisibleRowFindsWithMoreSeeds(long seed) throws IOException {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kills a process that changes indexed vectors, and searches for what it left. */
+@Tag("long")
 class VectorCrashTest {
   private static final int QUERIES = 200;
 
@@ -50,7 +51,6 @@ class VectorCrashTest {
     }
   }
 
-  @Tag("long")
   @ParameterizedTest
   @CsvSource({"RPI, 60", "HNSW, 20", "IVF_PQ, 40"})
   void anIndexFindsItsNeighboursAfterACrashLaterInItsLife(Method method, int commits)

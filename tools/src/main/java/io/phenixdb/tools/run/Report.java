@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Prints each result as it arrives, and a summary at the end. Thread-safe. */
@@ -45,15 +47,17 @@ final class Report {
     for (Event failure : result.events(Event.Kind.FAILED)) {
       fail(result, failure.test(), failure.detail());
     }
+    Map<String, Integer> reasons = new TreeMap<>();
     for (Event skip : result.events(Event.Kind.SKIPPED)) {
       if (allowedSkips.allow(result.task(), skip)) {
         skipped++;
-        out.println("skipped " + skip.test().strip() + ": " + skip.detail());
+        reasons.merge(skip.detail(), 1, Integer::sum);
       } else {
         fail(
             result, skip.test(), "skipped, and not in " + AllowedSkips.FILE + ": " + skip.detail());
       }
     }
+    reasons.forEach((reason, count) -> out.println("skipped " + count + ": " + reason));
   }
 
   private void fail(Result result, String test, String detail) {

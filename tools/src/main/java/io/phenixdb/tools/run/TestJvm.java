@@ -103,9 +103,8 @@ final class TestJvm implements AutoCloseable {
         return Duration.ofMillis(Long.parseLong(event.get().detail()));
       } else {
         events.add(event.get());
-        if (event.get().kind() == Event.Kind.FAILED) {
-          log.append(event.get().test()).append(": ").append(event.get().detail());
-        }
+        log.append(
+            event.get().kind() + " " + event.get().test() + ": " + event.get().detail() + "\n");
       }
     }
     int status = process.onExit().join().exitValue();

@@ -15,6 +15,7 @@ public record Event(Kind kind, String test, String detail) {
 
   /** What has happened. */
   public enum Kind {
+    /** The detail is the elapsed time. */
     PASSED,
     /** The detail is the reason. */
     SKIPPED,

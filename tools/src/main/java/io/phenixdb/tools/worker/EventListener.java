@@ -11,7 +11,19 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /** Turns JUnit's results into events. A class whose set-up fails or is skipped counts as a test. */
-record EventListener(Consumer<Event> events) implements TestExecutionListener {
+final class EventListener implements TestExecutionListener {
+  private final Consumer<Event> events;
+  private long startNanos;
+
+  EventListener(Consumer<Event> events) {
+    this.events = events;
+  }
+
+  @Override
+  public void executionStarted(TestIdentifier test) {
+    startNanos = System.nanoTime();
+  }
+
   @Override
   public void executionSkipped(TestIdentifier test, String reason) {
     events.accept(new Event(Event.Kind.SKIPPED, name(test), reason));
@@ -22,7 +34,8 @@ record EventListener(Consumer<Event> events) implements TestExecutionListener {
     switch (result.getStatus()) {
       case SUCCESSFUL -> {
         if (test.isTest()) {
-          events.accept(new Event(Event.Kind.PASSED, name(test), ""));
+          long millis = (System.nanoTime() - startNanos) / 1_000_000;
+          events.accept(new Event(Event.Kind.PASSED, name(test), millis + " ms"));
         }
       }
       case ABORTED ->

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The concurrent cores give answers that some order of the calls explains: Lincheck runs random
  * scenarios of three threads through their interleavings.
  */
+@Tag("long")
 class LinearizabilityTest {
   /** Loops that turn more often are taken to hang; the rows of a block alone take 64 words. */
   private static final int LOOP_BOUND = 1000;
@@ -37,7 +38,6 @@ class LinearizabilityTest {
         SequenceRace.class,
         SnapshotRace.class
       })
-  @Tag("long")
   void someOrderExplainsTheAnswersOfManyScenarios(Class<?> race) {
     check(race, 3 * Integer.getInteger("phenix.test.scale", 1), 60);
   }

@@ -19,8 +19,10 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class SampledStatisticsTest {
   private static final int ROWS = 100_000;
 

@@ -31,10 +31,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What others see of a mirror that is interrupted at any of its steps. */
+@Tag("long")
 class MirrorCrashTest {
   private static final String LOCATION = "test://place";
   private static final String FOLDER = "main/event";

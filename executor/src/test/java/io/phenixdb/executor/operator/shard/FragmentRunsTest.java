@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fragments among threads, transactions and changes of the shards. */
+@Tag("long")
 class FragmentRunsTest {
   private final ThreeDatabases db = new ThreeDatabases();
 

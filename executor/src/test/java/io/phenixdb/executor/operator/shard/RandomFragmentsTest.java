@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random combinations of the operators that can run in shards give the answers of a database
  * without shards. Most of them use the distribution keys, which have duplicates and NULLs.
  */
+@Tag("long")
 class RandomFragmentsTest {
   private static final int ROWS = 25;
   private static final Pattern SYMBOL = Pattern.compile("\\{(\\w+)}");
@@ -75,7 +76,6 @@ digit: 0 | 1 | 2 | 3 | 4 | 5 | 6
     compare(43, 300, 0);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void nestedOperatorsAgree(int depth) {

@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class RpiIndexTest implements VectorIndexConformance {
 
   @Override
@@ -172,7 +173,6 @@ class RpiIndexTest implements VectorIndexConformance {
   }
 
   @Test
-  @Tag("long")
   void manyRowsComeIntoTheTreeStepByStep() {
     int dimension = 8;
     int count = 150_000;

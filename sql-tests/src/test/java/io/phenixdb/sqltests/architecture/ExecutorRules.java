@@ -1,21 +1,16 @@
-package io.phenixdb.executor;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.phenixdb.parser.PhenixParser;
 import org.junit.jupiter.api.Test;
 
 /** Which packages of this module may use which. */
-class ArchitectureTest {
+abstract class ExecutorRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb.executor");
+
   private static final String ROOT = "io.phenixdb.executor.";
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("io.phenixdb.executor");
 
   @Test
   void calciteStaysBehindThePlanner() {
@@ -29,7 +24,7 @@ class ArchitectureTest {
             "org.apache.calcite.plan..",
             "org.apache.calcite.linq4j..",
             "org.apache.calcite.adapter..")
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -40,16 +35,11 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.calcite.avatica..")
-        .check(CLASSES);
-  }
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(CLASSES);
+        .check(classes);
   }
 
   @Test
   void onlyThePlannerCallsTheParser() {
-    noClasses().should().dependOnClassesThat().areAssignableTo(PhenixParser.class).check(CLASSES);
+    noClasses().should().dependOnClassesThat().areAssignableTo(PhenixParser.class).check(classes);
   }
 }

@@ -1,4 +1,4 @@
-package io.phenixdb.sqltests.driver;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -6,19 +6,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.phenixdb.storage.runtime.file.TextInput;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Avatica is known to the driver, to the executor's one package for it, and to the server's. */
-@Tag("long")
-class AvaticaBoundaryTest {
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.phenixdb");
+abstract class AvaticaRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb");
 
   /**
    * The server speaks Avatica to drivers, and its web console opens connections as a driver does.
@@ -40,7 +33,7 @@ class AvaticaBoundaryTest {
             "org.apache.calcite.avatica.remote..",
             "org.apache.calcite.avatica.server..",
             "org.apache.calcite.avatica.proto..")
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -55,7 +48,7 @@ class AvaticaBoundaryTest {
             "io.phenixdb.planner..",
             "io.phenixdb.executor..",
             "io.phenixdb.server..")
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -69,6 +62,6 @@ class AvaticaBoundaryTest {
                     "io.phenixdb.storage..", "io.phenixdb.planner..", "io.phenixdb.executor..")
                 // Scripts are text in the same encodings as all other files.
                 .and(not(type(TextInput.class))))
-        .check(CLASSES);
+        .check(classes);
   }
 }

@@ -1,24 +1,13 @@
-package io.phenixdb.parser;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-class ArchitectureTest {
-
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("io.phenixdb.parser");
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(CLASSES);
-  }
+/** The boundaries of the parser. */
+abstract class ParserRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb.parser");
 
   @Test
   void theParserKnowsNoOtherModule() {
@@ -27,7 +16,7 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(
             "io.phenixdb.storage..", "io.phenixdb.planner..", "io.phenixdb.executor..")
-        .check(CLASSES);
+        .check(classes);
   }
 
   @Test
@@ -38,6 +27,6 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.phenixdb.parser.grammar..")
-        .check(CLASSES);
+        .check(classes);
   }
 }

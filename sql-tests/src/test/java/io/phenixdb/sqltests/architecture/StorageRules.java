@@ -1,30 +1,13 @@
-package io.phenixdb.storage.architecture;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The packages of storage depend on each other in one direction. */
-class LayeringTest {
-  private static JavaClasses classes;
-
-  @BeforeAll
-  static void read() {
-    classes =
-        new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.phenixdb.storage");
-  }
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(classes);
-  }
+abstract class StorageRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb.storage");
 
   @Test
   void theVectorApiStaysInKernels() {

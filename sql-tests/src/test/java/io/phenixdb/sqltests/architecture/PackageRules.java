@@ -1,4 +1,4 @@
-package io.phenixdb.sqltests;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,18 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The packages of all modules depend on each other in one direction. */
-@Tag("long")
-class PackageStructureTest {
+abstract class PackageRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb");
+
   /** By module, from the bottom. docs/internals/architecture.md describes them. */
   private static final Map<String, List<String>> GROUPS =
       Map.of(
@@ -70,10 +68,6 @@ class PackageStructureTest {
 
   @Test
   void packagesHaveNoCyclesAndEachGroupUsesOnlyThoseBelowIt() {
-    JavaClasses classes =
-        new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.phenixdb");
     slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(classes);
 
     Set<String> upwards = new TreeSet<>();

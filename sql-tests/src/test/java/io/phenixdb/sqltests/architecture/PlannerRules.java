@@ -1,37 +1,21 @@
-package io.phenixdb.planner;
+package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.optimizer.adapter.file.FileRewriter;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import java.util.List;
 import java.util.TreeSet;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-class ArchitectureTest {
-  private static JavaClasses classes;
-
-  @BeforeAll
-  static void read() {
-    classes =
-        new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.phenixdb.planner");
-  }
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.phenixdb.(**)").should().beFreeOfCycles().check(classes);
-  }
+/** The boundaries of the planner. */
+abstract class PlannerRules {
+  private final JavaClasses classes = ArchitectureTest.classesIn("io.phenixdb.planner");
 
   @Test
   void whatTheExecutorGetsHasNoCalciteTypes() {
