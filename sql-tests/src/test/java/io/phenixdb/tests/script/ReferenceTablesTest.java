@@ -19,20 +19,34 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The tables of the reference agree with the code. A failure shows the rows that are right. */
 class ReferenceTablesTest {
-  /** The rows of a page's tables that begin with a name in code font, by that name. */
+  private static final Pattern CODE = Pattern.compile("`([^`(]+)([^`]*)`");
+
+  /**
+   * The rows of a page's tables that begin with names in code font, by name. A row with several
+   * names counts once for each, and a name without arguments has those of the name before it.
+   */
   private static Map<String, List<String>> rows(String page) throws IOException {
     Map<String, List<String>> rows = new TreeMap<>();
     for (String line : Manual.prose(Manual.ROOT.resolve("reference").resolve(page))) {
       if (line.startsWith("| `")) {
         List<String> cells =
             Stream.of(line.substring(1).split("(?<!\\\\)\\|")).map(String::strip).toList();
-        rows.put(cells.getFirst().substring(1).split("[`(]")[0], cells);
+        Matcher code = CODE.matcher(cells.getFirst());
+        String arguments = "";
+        while (code.find()) {
+          arguments = code.group(2).isEmpty() ? arguments : code.group(2);
+          List<String> row = new ArrayList<>(cells);
+          row.set(0, '`' + code.group(1) + arguments + '`');
+          rows.put(code.group(1), row);
+        }
       }
     }
     return rows;
@@ -108,13 +122,14 @@ class ReferenceTablesTest {
         String name = written.toLowerCase(Locale.ROOT);
         Declaration.Variant variant = declaration.variants().getFirst();
         List<String> row = listed.get(name);
+        String result = row.get(1).replaceFirst(" \\*\\((stable|volatile)\\)\\*$", "");
         List<String> cells =
             List.of(
                 '`' + name + variant.parameters() + '`',
                 variant.result() instanceof ResultType.Fixed fixed
                     ? Parameters.nameOf(fixed.type())
-                    : row.get(1));
-        if (!row.subList(0, 2).equals(cells)) {
+                    : result);
+        if (!List.of(row.getFirst(), result).equals(cells)) {
           wrong.add(String.join(" | ", cells));
         }
       }
