@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,7 +48,23 @@ class DocumentationTest {
   @ParameterizedTest
   @MethodSource("pages")
   void theExamplesOfAPageHaveTheResultsBehindThem(String page) throws Exception {
-    List<String> lines = Files.readAllLines(Manual.ROOT.resolve(page));
+    run(page, Files.readAllLines(Manual.ROOT.resolve(page)));
+  }
+
+  static List<Path> furtherExamples() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/examples"))) {
+      return files.sorted().toList();
+    }
+  }
+
+  /** Examples in the same form, of which the manual shows only some. */
+  @ParameterizedTest
+  @MethodSource("furtherExamples")
+  void furtherExamplesHaveTheResultsBehindThem(Path file) throws Exception {
+    run(file.toString(), Files.readAllLines(file));
+  }
+
+  private void run(String page, List<String> lines) throws Exception {
     int examples = 0;
     boolean code = false;
     try (Databases database =
