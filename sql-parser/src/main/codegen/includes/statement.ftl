@@ -143,6 +143,7 @@ SqlNode SqlStmt() :
 
 SqlNode ModificationStatement() :
 {
+    final int firstLock = innerLocks.count();
     final SqlNode statement;
 }
 {
@@ -161,10 +162,7 @@ SqlNode ModificationStatement() :
     |
         statement = MergeStatement()
     )
-    {
-        innerLocks.clear();
-        return statement;
-    }
+    { return innerLocks.attachTo(statement, firstLock); }
 }
 
 /** WITH before a query or a modification; what it names may be modifications too. */
@@ -264,7 +262,7 @@ void LockedWord() :
     LOOKAHEAD({ wordAhead("LOCKED") }) SimpleIdentifier()
 }
 
-/** A lock in a subquery: a modification around it conflicts with other writers of the rows that it changes. */
+/** The locking clause of a subquery. The statement around it puts it into the tree. */
 SqlNode InnerLockingClause(SqlNode query) :
 {
     final Span s = Span.of();
@@ -277,7 +275,7 @@ SqlNode InnerLockingClause(SqlNode query) :
         LOOKAHEAD({ lockAhead() })
         mode = LockedRows(s, names) { position = s.end(this); }
         query = LimitBehindLock(query)
-        { innerLocks.add(new InnerLock(query, mode, names, position)); }
+        { lockLater(query, mode, names, position); }
     ]
     { return query; }
 }

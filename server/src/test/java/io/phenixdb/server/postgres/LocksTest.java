@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.phenixdb.server.postgres.Clients.Client;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +141,68 @@ class LocksTest {
     assertEquals("1", a.ask(claim));
     assertEquals("2", b.ask(claim));
     assertEquals("3", c.ask("SELECT id FROM t FOR UPDATE SKIP LOCKED"));
+  }
+
+  /** Statements that claim the rows of the subquery {@code %s} and return their ids. */
+  private static final List<String> CLAIMS =
+      List.of(
+          "WITH next AS (%s) UPDATE t SET n = 1 FROM next WHERE t.id = next.id RETURNING t.id",
+          "UPDATE t SET n = 1 WHERE id = (%s) RETURNING id",
+          "UPDATE t SET n = 1 FROM (%s) s WHERE t.id = s.id RETURNING t.id",
+          "UPDATE t SET n = 1 WHERE id = ANY (ARRAY(%s)) RETURNING id",
+          "DELETE FROM t WHERE id IN (%s) RETURNING id",
+          "WITH gone AS (DELETE FROM t WHERE id IN (%s) RETURNING id) TABLE gone",
+          "INSERT INTO t SELECT id + 10, 0 FROM (%s) s RETURNING id - 10",
+          "MERGE INTO t USING (%s) s ON t.id = s.id WHEN MATCHED THEN DELETE RETURNING t.id");
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aSubqueryOfAModificationLocksItsRows(int shards) {
+    clients.distribute(shards, "t");
+    b.run("SET lock_timeout = 1");
+    for (String claim : CLAIMS) {
+      String first =
+          "BEGIN; " + claim.formatted("SELECT id FROM t ORDER BY id LIMIT 1 FOR UPDATE %s");
+      assertEquals("1", a.ask(first.formatted("SKIP LOCKED")), claim);
+      assertEquals("2", b.ask(first.formatted("SKIP LOCKED")), claim);
+      assertEquals("3", c.ask("SELECT id FROM t FOR UPDATE SKIP LOCKED"), claim);
+      assertEquals(BUSY, c.ask(first.formatted("NOWAIT")), claim);
+      Stream.of(a, b, c).forEach(client -> client.run("ROLLBACK"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aClaimThatHasWaitedTakesTheNextRow(int shards) {
+    clients.distribute(shards, "t");
+    String claim =
+        CLAIMS.getFirst().formatted("SELECT id FROM t WHERE n = 0 ORDER BY id LIMIT 1 FOR UPDATE");
+    assertEquals("1", a.ask("BEGIN; " + claim));
+    var wait = b.waits(claim);
+    a.run("COMMIT");
+    assertEquals("2", wait.join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aClaimInAFunctionSkipsLockedRows(int shards) {
+    clients.distribute(shards, "t");
+    String claim =
+        CLAIMS.getFirst().formatted("SELECT id FROM t ORDER BY id LIMIT %s FOR UPDATE SKIP LOCKED");
+    c.run(
+        """
+        CREATE FUNCTION in_plpgsql(most int) RETURNS SETOF int LANGUAGE plpgsql
+          AS $$ BEGIN RETURN QUERY %s; END $$;
+        CREATE FUNCTION in_execute(most int) RETURNS SETOF int LANGUAGE plpgsql
+          AS $$ BEGIN RETURN QUERY EXECUTE '%s' USING most; END $$;
+        CREATE FUNCTION in_sql(most int) RETURNS SETOF int LANGUAGE sql AS $$ %1$s $$
+        """
+            .formatted(claim.formatted("most"), claim.formatted("$1")));
+    b.run("SET lock_timeout = 1");
+    assertEquals("1", a.ask("BEGIN; SELECT * FROM in_sql(1)"));
+    for (String function : List.of("in_plpgsql", "in_execute", "in_sql")) {
+      assertEquals("2", b.ask("SELECT * FROM " + function + "(1)"), function);
+    }
   }
 
   @ParameterizedTest

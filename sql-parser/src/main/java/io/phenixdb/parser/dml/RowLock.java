@@ -50,7 +50,24 @@ public final class RowLock extends SyntaxNode {
   }
 
   /** How rows are locked. */
-  public record Mode(Strength strength, Wait waiting) {}
+  public record Mode(Strength strength, Wait waiting) {
+    String title() {
+      return "FOR " + strength.name().replace('_', ' ');
+    }
+
+    void write(SqlWriter writer, List<String> aliases) {
+      writer.keyword(title());
+      if (!aliases.isEmpty()) {
+        writer.keyword("OF");
+        writer.literal(aliases.stream().map(Identifiers::text).collect(Collectors.joining(", ")));
+      }
+      switch (waiting) {
+        case WAIT -> {}
+        case NOWAIT -> writer.keyword("NOWAIT");
+        case SKIP_LOCKED -> writer.keyword("SKIP LOCKED");
+      }
+    }
+  }
 
   private final SqlNode query;
   private final Mode mode;
@@ -83,7 +100,7 @@ public final class RowLock extends SyntaxNode {
         || (query instanceof SqlOrderBy ordered && ordered.fetch instanceof SyntaxNode)) {
       throw ParseError.unsupported(
           position,
-          title(mode) + " is not allowed with DISTINCT, GROUP BY and set operations",
+          mode.title() + " is not allowed with DISTINCT, GROUP BY and set operations",
           "select the keys first, or leave it out: a transaction that writes a row changed"
               + " since its snapshot fails with 40001");
     }
@@ -176,11 +193,7 @@ public final class RowLock extends SyntaxNode {
 
   @Override
   public String title() {
-    return title(mode);
-  }
-
-  private static String title(Mode mode) {
-    return "FOR " + mode.strength.name().replace('_', ' ');
+    return mode.title();
   }
 
   @Override
@@ -201,15 +214,6 @@ public final class RowLock extends SyntaxNode {
   @Override
   protected void write(SqlWriter writer) {
     Texts.write(writer, query);
-    writer.keyword(title());
-    if (select().getFrom() instanceof SqlJoin && !aliases.isEmpty()) {
-      writer.keyword("OF");
-      writer.literal(aliases.stream().map(Identifiers::text).collect(Collectors.joining(", ")));
-    }
-    switch (mode.waiting) {
-      case WAIT -> {}
-      case NOWAIT -> writer.keyword("NOWAIT");
-      case SKIP_LOCKED -> writer.keyword("SKIP LOCKED");
-    }
+    mode.write(writer, aliases);
   }
 }

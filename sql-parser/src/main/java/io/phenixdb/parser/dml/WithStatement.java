@@ -45,6 +45,11 @@ public final class WithStatement extends Statement {
     return body;
   }
 
+  /** Returns whether the body or one of the items changes rows. */
+  public boolean changesRows() {
+    return isModification(body) || items().stream().anyMatch(item -> isModification(item.query));
+  }
+
   /** Returns whether a statement changes rows. */
   public static boolean isModification(SqlNode statement) {
     return switch (statement.getKind()) {
@@ -84,7 +89,11 @@ public final class WithStatement extends Statement {
       writer.setNeedWhitespace(true);
       Texts.listClause(writer, "", item.columnList);
       writer.keyword("AS");
-      Texts.enclosedQuery(writer, item.query);
+      if (item.query instanceof LockingSubquery) {
+        Texts.write(writer, item.query); // It writes its own parentheses.
+      } else {
+        Texts.enclosedQuery(writer, item.query);
+      }
     }
     writer.endList(frame);
     Texts.write(writer, body);

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.grammar;
 
+import io.phenixdb.parser.dml.LockingSubquery;
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.error.ParseError;
@@ -59,12 +60,7 @@ abstract class GrammarSupport extends Lookahead {
   /** A SELECT INTO that is not known to stand where it may; or null. */
   @Nullable SelectInto selectInto;
 
-  /** A locking clause behind a subquery. */
-  record InnerLock(
-      SqlNode query, RowLock.Mode mode, List<SqlIdentifier> names, SqlParserPos position) {}
-
-  /** The row locks in subqueries, unless a modification is known to stand around them. */
-  final List<InnerLock> innerLocks = new ArrayList<>();
+  final InnerLocks innerLocks = new InnerLocks();
 
   /** Gives the node that stands for a parameter in an expression. */
   UnaryOperator<SqlNode> leaves = UnaryOperator.identity();
@@ -220,16 +216,16 @@ abstract class GrammarSupport extends Lookahead {
         position, row, new SqlIdentifier(name, position), new SqlIdentifier(name, position));
   }
 
-  /** Gives the queries of the WITH at the beginning of a statement their locking clauses. */
+  /** Notes the locking clause of a subquery. */
+  void lockLater(
+      SqlNode query, RowLock.Mode mode, List<SqlIdentifier> names, SqlParserPos position) {
+    innerLocks.add(new LockingSubquery(position, query, mode, names));
+  }
+
+  /** Gives the queries of a WITH their locking clauses, if the statement changes no rows. */
   void lockRows(SqlNodeList withItems) {
-    for (SqlNode node : withItems) {
-      SqlWithItem item = (SqlWithItem) node;
-      for (InnerLock lock : List.copyOf(innerLocks)) {
-        if (isSame(lock.query(), item.query)) {
-          item.query = RowLock.of(lock.query(), lock.mode(), lock.names(), lock.position());
-          innerLocks.remove(lock);
-        }
-      }
+    if (!hasModification(withItems)) {
+      innerLocks.attachToItems(withItems);
     }
   }
 
@@ -248,8 +244,10 @@ abstract class GrammarSupport extends Lookahead {
       SqlNode query = ((SqlWithItem) item).query;
       modificationsInWith.removeIf(each -> isSame(each, query));
     }
-    return new WithStatement(
-        withItems.getParserPosition().plus(body.getParserPosition()), withItems, body);
+    WithStatement statement =
+        new WithStatement(
+            withItems.getParserPosition().plus(body.getParserPosition()), withItems, body);
+    return statement.changesRows() ? innerLocks.attachTo(statement, 0) : statement;
   }
 
   @SuppressWarnings("ReferenceEquality") // an equal statement elsewhere is another one
@@ -259,12 +257,7 @@ abstract class GrammarSupport extends Lookahead {
 
   /** Refuses a statement with a lock or a modification in a subquery where it would do nothing. */
   SqlNode withoutInnerWrites(SqlNode statement) {
-    if (!innerLocks.isEmpty()) {
-      throw ParseError.unsupported(
-          innerLocks.getLast().position(),
-          "FOR UPDATE in a subquery is supported in INSERT, UPDATE, DELETE and MERGE alone",
-          "write it after the whole query, or after a query of its WITH");
-    }
+    innerLocks.requireNone();
     SelectInto into = selectInto;
     if (into != null) {
       throw ParseError.syntax(

@@ -27,22 +27,39 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plans SELECT ... FOR UPDATE and FOR SHARE: a query for the rows, in the order in which they are
  * locked.
+ *
+ * @param part whether the rows go to another part of the statement, not to the client
  */
-record LockPlanner(StatementScope scope) {
+record LockPlanner(StatementScope scope, boolean part) {
+  /** The assumed value of a LIMIT that is no constant. */
+  private static final double UNKNOWN_LIMIT = 10;
+
+  /** The estimated number of rows that a lock returns. */
+  static double estimatedRows(ModifyPlan.Lock lock) {
+    double input = lock.input().notes().estimatedRows();
+    return switch (lock.limit()) {
+      case null -> input;
+      case Expression.Constant constant when constant.value() instanceof Long limit ->
+          Math.min(input, limit.doubleValue());
+      default -> Math.min(input, UNKNOWN_LIMIT);
+    };
+  }
 
   Modification plan(RowLock lock) {
     SqlNode from = requireNonNull(lock.select().getFrom());
-    if (!RowLock.isTable(from) || returnsRowIds(lock)) {
+    if (!RowLock.isTable(from) || isWithQuery(from) || returnsRowIds(lock)) {
       return ofJoin(lock, from);
     }
     TargetTable target = target(from);
@@ -55,6 +72,15 @@ record LockPlanner(StatementScope scope) {
       scope.authorize(modification.plan());
     }
     return modification;
+  }
+
+  /** A WITH query hides a table of its name, and has no rows to lock. */
+  private boolean isWithQuery(SqlNode item) {
+    SqlNodeList named = scope.named();
+    SqlNode source = item.getKind() == SqlKind.AS ? ((SqlCall) item).operand(0) : item;
+    return named != null
+        && source instanceof SqlIdentifier name
+        && named.stream().anyMatch(each -> ((SqlWithItem) each).name.names.equals(name.names));
   }
 
   private static boolean returnsRowIds(RowLock lock) {
@@ -98,11 +124,11 @@ record LockPlanner(StatementScope scope) {
     targets.forEach(target -> items.add(ChangePlanner.rowId(target.alias())));
     SqlNode select =
         Selects.of(position, new SqlNodeList(items, position), lockable, lock.select().getWhere());
-    PlannedStatement.Query query =
-        scope.query(
-            lock.order().isEmpty()
-                ? select
-                : new SqlOrderBy(position, select, lock.order(), null, null));
+    SqlNode ordered =
+        lock.order().isEmpty()
+            ? select
+            : new SqlOrderBy(position, select, lock.order(), null, null);
+    PlannedStatement.Query query = part ? scope.intermediate(ordered) : scope.query(ordered);
     int width = query.columns().size() - targets.size();
     List<Expression> values =
         IntStream.range(0, width)
@@ -130,7 +156,7 @@ record LockPlanner(StatementScope scope) {
           join.getConditionTypeNode(),
           join.getCondition());
     }
-    if (!lock.locks(item)) {
+    if (!lock.locks(item) || isWithQuery(item)) {
       return item;
     }
     TargetTable target = RowLock.isTable(item) ? target(item) : null;

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeStatement;
@@ -9,10 +11,13 @@ import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.time.AdvanceConsumer;
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.parser.time.InsertHistory;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.changes.Consumers;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.storage.error.DatabaseException;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans statements that change rows. */
@@ -23,8 +28,46 @@ public final class ModificationPlanner {
    * The plan of INSERT, UPDATE, DELETE, MERGE or SELECT ... FOR UPDATE, or of a WITH that has one
    * of them; null for any other statement.
    */
+  @SuppressWarnings("ReferenceEquality") // the same node if there is nothing to remove
   public static PlannedStatement.@Nullable Modification plan(SqlNode node, StatementScope scope) {
-    PlannedStatement.Modification planned = planByKind(node, scope);
+    SqlNode unlocked =
+        node instanceof WithStatement || WithStatement.isModification(node)
+            ? LockingSubqueries.removedFrom(node)
+            : node;
+    return unlocked == node
+        ? supported(planByKind(node, scope), node)
+        : withLockingSubqueries(node, unlocked, scope);
+  }
+
+  /** The plan of a locking query whose rows the rest of the statement reads. */
+  static PlannedStatement.Modification part(RowLock lock, StatementScope scope) {
+    return requireNonNull(supported(new LockPlanner(scope, true).plan(lock), lock));
+  }
+
+  /** Ignores the locking clauses if the statement cannot have several parts. */
+  private static PlannedStatement.@Nullable Modification withLockingSubqueries(
+      SqlNode node, SqlNode unlocked, StatementScope scope) {
+    SqlNodeList outer = scope.named();
+    WithStatement with =
+        node instanceof WithStatement written
+            ? written
+            : new WithStatement(node.getParserPosition(), SqlNodeList.EMPTY, node);
+    try {
+      return Warnings.collect(() -> requireNonNull(supported(planByKind(with, scope), node)))
+          .replay();
+    } catch (DatabaseException error) {
+      if (!LockingSubqueries.isRefusal(error)) {
+        throw error;
+      }
+      scope.setNamed(outer);
+      PlannedStatement.Modification planned = plan(unlocked, scope);
+      LockingSubqueries.warnIgnored(error.getMessage());
+      return planned;
+    }
+  }
+
+  private static PlannedStatement.@Nullable Modification supported(
+      PlannedStatement.@Nullable Modification planned, SqlNode node) {
     if (planned != null) {
       ForeignChanges.requireSupported(planned.plan(), node);
     }
@@ -50,7 +93,7 @@ public final class ModificationPlanner {
             : null; // a command, which makes their table first
       }
       case MergeStatement merge -> MergePlanner.plan(merge, scope);
-      case RowLock lock -> new LockPlanner(scope).plan(lock);
+      case RowLock lock -> new LockPlanner(scope, false).plan(lock);
       case WithStatement with -> new WithPlanner(scope).plan(with);
       default -> null;
     };

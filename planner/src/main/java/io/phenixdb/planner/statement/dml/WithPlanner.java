@@ -14,6 +14,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.ChangingQueries;
+import io.phenixdb.planner.syntax.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Plans a top-level WITH that modifies or locks rows, or precedes a modification.
  *
  * <p>Each item sees those before it. A modification among them becomes a part of the plan, and its
- * item a query of what it returns; so does a query that gives other rows each time:
+ * item a query of what it returns; so does a locking query or subquery, and a volatile query:
  *
  * <pre>{@code
  * WITH gone AS (DELETE FROM t RETURNING *) INSERT INTO u SELECT * FROM gone
@@ -46,6 +47,9 @@ final class WithPlanner {
   }
 
   Modification plan(WithStatement statement) {
+    LockingSubqueries locks =
+        new LockingSubqueries(
+            scope, (lock, planned) -> part(Trees.withItem("locked"), lock, planned).query);
     List<SqlWithItem> waiting = new ArrayList<>(statement.items());
     while (!waiting.isEmpty()) {
       SqlWithItem next =
@@ -54,9 +58,9 @@ final class WithPlanner {
               .findFirst()
               .orElse(waiting.getFirst());
       waiting.remove(next);
-      scope.addNamed(named(next));
+      scope.addNamed(named((SqlWithItem) locks.in(next)));
     }
-    SqlNode body = statement.body();
+    SqlNode body = locks.in(statement.body());
     Modification last = ModificationPlanner.plan(body, scope);
     if (last != null && parts.isEmpty()) {
       return last;
@@ -98,8 +102,7 @@ final class WithPlanner {
           returning(item.query) == null ? List.of() : planned.columns());
     }
     if (item.query instanceof RowLock lock) {
-      Modification planned = Objects.requireNonNull(ModificationPlanner.plan(lock, scope));
-      return part(item, unnested(planned.plan()), planned.columns());
+      return part(item, lock, ModificationPlanner.part(lock, scope));
     }
     if (ChangingQueries.isOne(item.query)) {
       Query rows = scope.rowsOf(item);
@@ -110,12 +113,21 @@ final class WithPlanner {
 
   /** Takes over the parts of a statement that has some by itself; returns its last one. */
   private PhysicalPlan unnested(PhysicalPlan plan) {
-
     if (!(plan instanceof ModifyPlan.WithModifications all)) {
       return plan;
     }
     parts.addAll(all.parts());
     return all.last();
+  }
+
+  private SqlWithItem part(SqlWithItem item, RowLock lock, Modification planned) {
+    String name = scope.workingTable(item);
+    double rows = LockPlanner.estimatedRows((ModifyPlan.Lock) planned.plan());
+    SqlWithItem reading =
+        scope.reading(
+            item, name, planned.columns(), new StatementScope.Filling(lock.select(), rows));
+    parts.add(new PhysicalPlan.NamedQuery(name, planned.plan()));
+    return reading;
   }
 
   private SqlWithItem part(SqlWithItem item, PhysicalPlan plan, List<ResultColumn> columns) {

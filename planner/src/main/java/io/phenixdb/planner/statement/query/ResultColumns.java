@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -63,6 +64,22 @@ final class ResultColumns {
                         : column)
             .toList();
     return new BoundQuery(binder.algebra().project(rows, values, query.names()), query.columns());
+  }
+
+  /** Gives the values that identify rows and objects, such as ctid, their declared types again. */
+  static BoundQuery withReferences(BoundQuery shown, BoundQuery declared, ExpressionBinder binder) {
+    if (declared.rel().getRowType().getFieldList().stream()
+        .noneMatch(field -> field.getType() instanceof ReferenceSqlType)) {
+      return shown;
+    }
+    Relation rows = binder.algebra().relation(shown.rel());
+    List<RexNode> values = new ArrayList<>(rows.columns());
+    for (int i = 0; i < values.size(); i++) {
+      if (declared.type(i) instanceof ReferenceSqlType reference) {
+        values.set(i, binder.coercion().convert(values.get(i), reference));
+      }
+    }
+    return new BoundQuery(binder.algebra().project(rows, values, shown.names()), shown.columns());
   }
 
   /**

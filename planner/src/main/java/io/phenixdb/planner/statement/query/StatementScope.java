@@ -137,11 +137,12 @@ public final class StatementScope implements QueryPlanning {
   }
 
   /** What the queries of the statement may read by the names of a WITH; null without one. */
-  @Nullable SqlNodeList named() {
+  public @Nullable SqlNodeList named() {
     return named;
   }
 
-  void setNamed(@Nullable SqlNodeList items) {
+  /** Restores what {@link #named} has returned. */
+  public void setNamed(@Nullable SqlNodeList items) {
     this.named = items;
   }
 
@@ -176,6 +177,21 @@ public final class StatementScope implements QueryPlanning {
    */
   public SqlWithItem reading(
       SqlWithItem item, String workingTable, List<PlannedStatement.ResultColumn> columns) {
+    return reading(item, workingTable, columns, null);
+  }
+
+  /** The query that fills a working table. */
+  public record Filling(SqlNode query, double estimatedRows) {}
+
+  /** The same with the types and the estimate of the query, if that is known. */
+  public SqlWithItem reading(
+      SqlWithItem item,
+      String workingTable,
+      List<PlannedStatement.ResultColumn> columns,
+      @Nullable Filling filling) {
+    BoundQuery declared =
+        filling == null ? null : user.describing(() -> bind(withNames(filling.query())));
+    Double estimatedRows = filling == null ? null : filling.estimatedRows();
     List<String> names = columns.stream().map(PlannedStatement.ResultColumn::label).toList();
     collations.declare(workingTable, types(columns));
     SqlIdentifier rows =
@@ -192,9 +208,13 @@ public final class StatementScope implements QueryPlanning {
               columns.stream()
                   .map(column -> coercion.make().type(column.type(), column.nullable()))
                   .toList();
-          return new BoundQuery(
-              WorkingTable.scan(cluster, workingTable, types, names),
-              names.stream().map(BoundQuery.Output::new).toList());
+          BoundQuery shown =
+              new BoundQuery(
+                  WorkingTable.scan(cluster, workingTable, types, names, estimatedRows),
+                  names.stream().map(BoundQuery.Output::new).toList());
+          return declared == null
+              ? shown
+              : ResultColumns.withReferences(shown, declared, binder.expressions());
         });
     SqlParserPos position = item.getParserPosition();
     return new SqlWithItem(
@@ -255,24 +275,30 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public PlannedStatement.Query query(SqlNode query) {
-    return query(query, this::bind);
+    return planned(query, body -> shown(bind(body)));
+  }
+
+  /** Plans a query for a working table. Its row ids and object identifiers stay numbers. */
+  public PlannedStatement.Query intermediate(SqlNode query) {
+    return planned(query, this::bind);
+  }
+
+  private BoundQuery shown(BoundQuery query) {
+    return ResultColumns.shown(query, binder.expressions());
   }
 
   /** Plans a query whose first columns are stored in columns of some types. */
   public PlannedStatement.Query query(SqlNode query, List<DataType> targets) {
-    return query(query, body -> binder.assigned(relations.prepared(body), targets));
+    return planned(query, body -> shown(binder.assigned(relations.prepared(body), targets)));
   }
 
-  private PlannedStatement.Query query(SqlNode query, Function<SqlNode, BoundQuery> binding) {
+  private PlannedStatement.Query planned(SqlNode query, Function<SqlNode, BoundQuery> binding) {
     return KeptQueries.plan(
         query,
         this,
         body -> {
           Map<String, RelNode> before = new LinkedHashMap<>();
-          BoundQuery bound =
-              ResultColumns.shown(
-                  relations.collecting(before, () -> binding.apply(withNames(body))),
-                  binder.expressions());
+          BoundQuery bound = relations.collecting(before, () -> binding.apply(withNames(body)));
           if (bound.columns().isEmpty() && !context.dialect().isPostgres()) {
             throw StatementErrors.unsupported(
                 body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
