@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,7 @@ final class JsonForms {
             functions
                 .coercion()
                 .convert(functions.call(call.renamed("JSONB_OBJECT")), DataType.JSON));
+    forms.put("JSONB_OBJECT", JsonForms::ofTextArrays);
     forms.put("TO_JSON", Form.of(1, JsonForms::ofRow));
     forms.put(
         "ROW_TO_JSON", Form.of(1, (functions, call) -> functions.call(call.renamed("TO_JSON"))));
@@ -125,5 +127,25 @@ final class JsonForms {
             .coercion()
             .convert(
                 make.call(overload.function(), resolved.type(), resolved.arguments()), ordered);
+  }
+
+  /** The arguments of jsonb_object are arrays of TEXT, so a CHAR loses its padding. */
+  private static RexNode ofTextArrays(Functions functions, Call call) {
+    List<RexNode> texts =
+        call.arguments().stream()
+            .map(array -> {
+              DataType type = Expressions.typeOf(array);
+              return unpadded(type).equals(type)
+                  ? array
+                  : functions.coercion().convert(array, unpadded(type));
+            })
+            .toList();
+    return functions.declared(new Call(call.name(), texts, call.place()));
+  }
+
+  private static DataType unpadded(DataType type) {
+    return type.component() instanceof DataType element
+        ? DataType.array(unpadded(element))
+        : type.kind() == TypeKind.CHAR ? DataType.VARCHAR : type;
   }
 }

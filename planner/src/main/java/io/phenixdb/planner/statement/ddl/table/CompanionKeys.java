@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.fun.SqlTrimFunction;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
@@ -89,13 +91,28 @@ public final class CompanionKeys {
       SqlNode typed =
           widened.test(i)
               ? Trees.cast(own, type.is(ExtendedKind.NUMERIC) ? DataType.NUMERIC : type)
-              : own;
+              : ignoresBlanks(draft.columns.get(key.columns().get(i)), targets.get(i))
+                  ? unpadded(own)
+                  : own;
       SqlNode value =
           Trees.when(Trees.isNotNull(own), compared(typed, targets.get(i), nullsNotDistinct), null);
       int ordinal = new IndexedColumns(scope, draft).kept(value, ColumnDefinition.REFERENCE_KEY);
       names.add(draft.columns.get(ordinal).name());
     }
     return key.withSortKeys(names);
+  }
+
+  /** The sort key of a CHAR omits trailing blanks, so that of a text that refers to it must too. */
+  private static boolean ignoresBlanks(ColumnDefinition own, ColumnDefinition target) {
+    return PaddedTexts.onlyFirstIsPadded(target.type(), own.type())
+        && target.collation() instanceof Collation collation
+        && !collation.deterministic();
+  }
+
+  private static SqlNode unpadded(SqlNode text) {
+    SqlParserPos position = SqlParserPos.ZERO;
+    return SqlStdOperatorTable.TRIM.createCall(
+        position, SqlTrimFunction.Flag.TRAILING.symbol(position), Trees.text(" "), text);
   }
 
   /** What a companion key holds for a value of a column. */
