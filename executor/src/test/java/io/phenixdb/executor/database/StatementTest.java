@@ -55,6 +55,24 @@ class StatementTest {
   }
 
   @Test
+  void aComputedReturningClauseKeepsTheCommandTag() {
+    run(session, "CREATE TYPE mood AS ENUM ('calm')");
+    run(session, "CREATE TABLE parent (m mood)");
+    run(session, "CREATE TABLE child () INHERITS (parent)");
+    assertEquals("UPDATE", tag("UPDATE n SET t = 'a' RETURNING x, (SELECT COUNT(*) FROM n)"));
+    assertEquals("INSERT", tag("INSERT INTO parent VALUES ('calm') RETURNING m"));
+    assertEquals("DELETE", tag("WITH w AS (SELECT 1) DELETE FROM parent RETURNING 1"));
+    assertEquals("SELECT", tag("WITH w AS (DELETE FROM n RETURNING (SELECT 1) AS a) TABLE w"));
+    assertEquals("SELECT", tag("SELECT m FROM ONLY parent FOR UPDATE"));
+  }
+
+  private String tag(String sql) {
+    try (PreparedStatement statement = session.prepare(sql)) {
+      return statement.tag();
+    }
+  }
+
+  @Test
   void aStatementRunsAgainWithOtherParameters() {
     try (PreparedStatement select = session.prepare("SELECT t FROM n WHERE x = ?")) {
       assertEquals(1, select.parameters().size());

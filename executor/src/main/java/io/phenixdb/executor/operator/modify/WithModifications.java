@@ -128,7 +128,10 @@ public final class WithModifications implements CompiledModification {
         context.setWorkingTable(part.name(), rows);
       }
       ModifyResult own = last.run(context, writer);
-      ModifyResult result = new ModifyResult(own.updateCount() + counted, own.returning());
+      ModifyResult result =
+          plan.last() instanceof ModifyPlan
+              ? new ModifyResult(own.updateCount() + counted, own.returning())
+              : own;
       writer.apply();
       triggers.complete(transaction, position);
       done = true;

@@ -16,6 +16,7 @@ import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.planner.syntax.RowVersions;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -95,6 +96,9 @@ final class FromBinder {
     if (call.isA(SqlKind.QUERY)) {
       return query(queries.bind(call, outer), "");
     }
+    if (call.getOperator() instanceof InSchema table) {
+      return inSchema(item(call.operand(0), before), table.schema());
+    }
     if (call.getOperator() instanceof RowVersions versions) {
       return withVersions(item(call.operand(0), before), versions);
     }
@@ -149,6 +153,13 @@ final class FromBinder {
             .map(Column::name)
             .toList()
             .containsAll(SqlIdentifier.simpleNames(used));
+  }
+
+  private static Bound inSchema(Bound item, String schema) {
+    Source only = item.names().sources().getFirst();
+    return new Bound(
+        item.rows(),
+        Namespace.of(new Source(only.alias(), schema, only.columns(), null, false, false)));
   }
 
   /** Only qualified names find the columns of a version. */

@@ -10,7 +10,9 @@ import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Results as clients read them: the values of enumerations are texts, their labels. Stateless. */
@@ -48,19 +50,22 @@ public final class ShownResults {
     ModifyPlan plan = statement.plan();
 
     List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
+    Set<String> counted = new HashSet<>();
     PhysicalPlan last = plan;
     if (plan instanceof ModifyPlan.WithModifications all) {
       parts.addAll(all.parts());
+      counted.addAll(all.counted());
       last = all.last();
     }
     if (last instanceof ModifyPlan) {
       parts.add(new PhysicalPlan.NamedQuery(CHANGED, last));
+      counted.add(CHANGED);
       last = new PhysicalPlan.WorkingTable(CHANGED, last.columns(), plan.notes());
     }
     Query result = operators.apply(new Query(last, statement.columns(), statement.parameters()));
     return new Modification(
         new ModifyPlan.WithModifications(
-            parts, result.plan(), result.plan().columns(), plan.notes()),
+            parts, result.plan(), result.plan().columns(), plan.notes(), counted),
         result.columns(),
         statement.parameters());
   }

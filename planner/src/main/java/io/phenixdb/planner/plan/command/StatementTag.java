@@ -60,11 +60,23 @@ public final class StatementTag {
       case ModifyPlan.Update ignored -> "UPDATE";
       case ModifyPlan.Delete ignored -> "DELETE";
       case ModifyPlan.Merge ignored -> MERGE;
-      case ModifyPlan.WithModifications with -> modification(with.last());
+      case ModifyPlan.WithModifications with -> modification(counted(with));
       case PhysicalPlan.Records records -> copy(records);
 
       default -> SELECT;
     };
+  }
+
+  /** The part that names a statement: not a query that only computes its RETURNING clause. */
+  private static PhysicalPlan counted(ModifyPlan.WithModifications with) {
+    if (with.last() instanceof ModifyPlan || with.last() instanceof PhysicalPlan.Records) {
+      return with.last();
+    }
+    return with.parts().stream()
+        .filter(part -> with.counted().contains(part.name()))
+        .map(PhysicalPlan.NamedQuery::plan)
+        .findFirst()
+        .orElse(with.last());
   }
 
   private static String command(Command command) {

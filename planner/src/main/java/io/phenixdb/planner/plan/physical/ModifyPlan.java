@@ -65,7 +65,8 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    *
    * @param parts modifications, in the order in which they change their tables, and queries
    * @param last a query, or a modification that changes its table after the parts
-   * @param counted names of the parts whose changed rows count as those of the statement
+   * @param counted names of the parts whose changed rows count as those of the statement. A last
+   *     query returns one row for each of them, so then its own rows are counted.
    */
   @WireName("WithModifications")
   record WithModifications(

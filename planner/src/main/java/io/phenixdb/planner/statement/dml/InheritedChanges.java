@@ -38,11 +38,9 @@ record InheritedChanges(StatementScope scope) {
     List<PhysicalPlan.NamedQuery> parts = new ArrayList<>();
     if (!returns) {
       others.forEach(other -> add(parts, other));
-      Set<String> counted =
-          parts.stream().map(PhysicalPlan.NamedQuery::name).collect(Collectors.toSet());
       return new Modification(
           new ModifyPlan.WithModifications(
-              parts, own.plan(), own.plan().columns(), own.plan().notes(), counted),
+              parts, own.plan(), own.plan().columns(), own.plan().notes(), names(parts)),
           own.columns(),
           scope.parameters());
     }
@@ -51,9 +49,13 @@ record InheritedChanges(StatementScope scope) {
     Query all = scope.query(Trees.unionAll(returned));
     return new Modification(
         new ModifyPlan.WithModifications(
-            parts, all.plan(), all.plan().columns(), all.plan().notes()),
+            parts, all.plan(), all.plan().columns(), all.plan().notes(), names(parts)),
         own.columns(),
         scope.parameters());
+  }
+
+  private static Set<String> names(List<PhysicalPlan.NamedQuery> parts) {
+    return parts.stream().map(PhysicalPlan.NamedQuery::name).collect(Collectors.toSet());
   }
 
   /** Makes a modification a part of the statement; returns a query for what it returns. */

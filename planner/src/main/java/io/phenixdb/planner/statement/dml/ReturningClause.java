@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -74,10 +75,10 @@ record ReturningClause(
   private Rows rows(ReturnedVersions versions, TargetTable target, StatementScope scope) {
     SqlWithItem unread = Trees.withItem(target.alias());
     String name = scope.workingTable(unread);
+    SqlNode rows = ChangePlanner.named(scope.reading(unread, name, columns).query, target.alias());
+    boolean aliased = !target.alias().equals(target.name().name());
     return new Rows(
-        name,
-        versions.over(
-            ChangePlanner.named(scope.reading(unread, name, columns).query, target.alias())));
+        name, versions.over(aliased ? rows : InSchema.of(rows, target.name().schema())));
   }
 
   /**
@@ -156,7 +157,8 @@ record ReturningClause(
             List.of(new PhysicalPlan.NamedQuery(rows.workingTable(), plan)),
             query.plan(),
             query.plan().columns(),
-            query.plan().notes()),
+            query.plan().notes(),
+            Set.of(rows.workingTable())),
         query.columns(),
         scope.parameters());
   }
