@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -81,7 +82,7 @@ final class IndexRows {
   }
 
   private static List<String> names(TableDefinition table, List<Integer> ordinals) {
-    return ordinals.stream().map(ordinal -> table.columns().get(ordinal).title()).toList();
+    return ordinals.stream().map(ordinal -> PartialIndexKeys.title(table, ordinal)).toList();
   }
 
   /**

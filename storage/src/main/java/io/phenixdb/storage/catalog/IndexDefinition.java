@@ -69,7 +69,7 @@ public record IndexDefinition(
   /** The columns that it is over, without that of its condition. */
   public List<ColumnDefinition> keyColumns(TableDefinition table) {
     return columns.stream()
-        .map(table.columns()::get)
+        .map(ordinal -> PartialIndexKeys.asWritten(table, columns, ordinal))
         .filter(column -> !column.isIndexCondition())
         .map(column -> column.isIndexTerms() ? source(column, table) : column)
         .toList();

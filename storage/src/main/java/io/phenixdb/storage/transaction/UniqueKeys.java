@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.DatabaseException;
@@ -102,7 +103,7 @@ final class UniqueKeys {
     for (int i = 0; i < key.columns().size(); i++) {
       ColumnDefinition column = table.columns().get(key.columns().get(i));
       if (!column.isIndexCondition()) {
-        names.add(column.title());
+        names.add(PartialIndexKeys.title(table, key.columns().get(i)));
         values.add(columns[i]);
       }
     }

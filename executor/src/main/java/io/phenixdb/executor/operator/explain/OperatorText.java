@@ -12,6 +12,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
@@ -480,7 +481,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
     String name = index == null ? table.keys().get(key).name() : index.description();
     List<Integer> columns = index == null ? table.keys().get(key).columns() : index.columns();
     return columns.stream()
-        .map(column -> table.columns().get(column).title())
+        .map(column -> PartialIndexKeys.title(table, column))
         .collect(Collectors.joining(", ", name + " (", ")"));
   }
 
@@ -493,7 +494,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
           if (range.column() < 0) {
             return "new rows";
           }
-          String name = scan.table().columns().get(range.column()).title();
+          String name = PartialIndexKeys.title(scan.table(), range.column());
           if (range.spans() != null) {
             return "stale spans of " + name;
           }
@@ -528,7 +529,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
               case ScanRequest.TIER -> "tier";
               case ScanRequest.WRITTEN -> "last_written";
               case ScanRequest.LAST_READ -> "last_read";
-              default -> table.columns().get(ordinal).title();
+              default -> PartialIndexKeys.title(table, ordinal);
             })
         .toList();
   }

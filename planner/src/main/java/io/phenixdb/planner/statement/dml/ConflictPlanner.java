@@ -20,6 +20,8 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.RowPolicy.Command;
@@ -187,26 +189,22 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     if (clause.columns() == null) {
       return -1;
     }
-    Set<Integer> wanted = new HashSet<>();
-    for (SqlNode column : clause.columns()) {
-      wanted.add(
-          column instanceof SqlIdentifier name
-              ? target.ordinal(name)
-              : kept(column, ColumnDefinition.INDEX_EXPRESSION));
-    }
-    SqlNode condition = clause.indexCondition();
-    Set<Integer> partial = new HashSet<>(wanted);
-    if (condition != null) {
-      implied(condition).forEach(part -> partial.add(kept(part, ColumnDefinition.INDEX_CONDITION)));
-    } else if (target.partition() instanceof ViewDefinition partition) {
-      partial.add(
-          kept(
-              new PartitionConditions(target.definition()).syntax(partition.id()),
-              ColumnDefinition.INDEX_CONDITION));
-    }
+    List<SqlNode> conditions =
+        clause.indexCondition() instanceof SqlNode condition
+            ? implied(condition).toList()
+            : target.partition() instanceof ViewDefinition partition
+                ? List.of(new PartitionConditions(target.definition()).syntax(partition.id()))
+                : List.of();
+    // An unknown column is reported even if the table has no key.
+    clause
+        .columns()
+        .forEach(column -> {
+          if (column instanceof SqlIdentifier name) {
+            var unused = target.ordinal(name);
+          }
+        });
     for (int i = 0; i < keys.size(); i++) {
-      Set<Integer> columns = Set.copyOf(keys.get(i).columns());
-      if (columns.containsAll(wanted) && partial.containsAll(columns)) {
+      if (isInferred(keys.get(i), clause.columns(), conditions)) {
         return i;
       }
     }
@@ -216,16 +214,36 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
         "there is no primary key or unique constraint on exactly the columns of ON CONFLICT");
   }
 
-  /** The ordinal of the column that keeps an expression for indexes, or -1. */
-  private int kept(SqlNode expression, String prefix) {
-    SqlNode bare = Calls.unqualified(expression, target.definition().name().name());
+  /** Whether a key is over exactly some columns, and its predicate is among some conditions. */
+  private boolean isInferred(KeyDefinition key, List<SqlNode> columns, List<SqlNode> conditions) {
+    Set<Integer> named = new HashSet<>();
+    for (SqlNode column : columns) {
+      named.add(
+          column instanceof SqlIdentifier name
+              ? target.ordinal(name)
+              : kept(key, column, ColumnDefinition.INDEX_EXPRESSION));
+    }
+    if (!key.columns().containsAll(named)) {
+      return false;
+    }
+    conditions.forEach(each -> named.add(kept(key, each, ColumnDefinition.INDEX_CONDITION)));
+    return named.containsAll(key.columns());
+  }
+
+  /** The ordinal of the hidden column of a key that keeps an expression, or -1. */
+  private int kept(KeyDefinition key, SqlNode expression, String prefix) {
+    TableDefinition table = target.definition();
+    SqlNode bare = Calls.unqualified(expression, table.name().name());
     String sql = CanonicalText.of(BuiltInCalls.qualifiedIfHidden(bare, scope.context()));
-    List<ColumnDefinition> columns = target.definition().columns();
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).name().startsWith(prefix)
-          && columns.get(i).generationSql() instanceof String kept
-          && scope.areEquivalent(sql, kept, target.definition())) {
-        return i;
+    for (int ordinal : key.columns()) {
+      if (Stream.of(
+              table.columns().get(ordinal),
+              PartialIndexKeys.asWritten(table, key.columns(), ordinal))
+          .anyMatch(column ->
+              column.name().startsWith(prefix)
+                  && column.generationSql() instanceof String kept
+                  && scope.areEquivalent(sql, kept, table))) {
+        return ordinal;
       }
     }
     return -1;

@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -63,10 +64,15 @@ final class AccessPathLowering {
   AccessPathLowering(AccessPath path, RelNode rel, PlanLowering lowering) {
     this.rel = rel;
     this.lowering = lowering;
-    this.kept = KeptExpressions.of(path, lowering);
-    this.implied = kept == null ? Map.of() : kept.impliedConditions(path.conjuncts());
+    KeptExpressions all = KeptExpressions.of(path, lowering);
+    this.implied = all == null ? Map.of() : all.impliedConditions(path.conjuncts());
+    this.kept = all == null || implied.isEmpty() ? all : all.assuming(implied.keySet(), path);
     RexNode filter = path.filter();
-    this.path = kept == null || filter == null ? path : path.withFilter(kept.replaced(filter));
+    this.path =
+        kept == null || filter == null
+            ? path
+            : path.withFilter(
+                kept.replaced(filter, implied.keySet(), rel.getCluster().getRexBuilder()));
   }
 
   PhysicalPlan lower() {
@@ -439,7 +445,7 @@ final class AccessPathLowering {
       columns.add(
           hidden
               ? new PlanColumn(
-                  path.table().columns().get(tableColumns.get(i)).title(),
+                  PartialIndexKeys.title(path.table(), tableColumns.get(i)),
                   column.type(),
                   column.nullable())
               : column);

@@ -11,15 +11,20 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +52,60 @@ final class KeptExpressions {
         : new KeptExpressions(path, lowering, lowering.generated(path.table()));
   }
 
+  /**
+   * The same for rows that satisfy the conditions in some columns. For them, the column of a
+   * partial index holds its bare expression.
+   */
+  KeptExpressions assuming(Set<Integer> conditionColumns, AccessPath path) {
+    List<Expression> conditions = conditionColumns.stream().map(this::condition).toList();
+    Map<Integer, Expression> bare = new LinkedHashMap<>(kept);
+    bare.replaceAll((ordinal, value) -> isIndexKey(ordinal) ? unguarded(value, conditions) : value);
+    return new KeptExpressions(path, lowering, bare);
+  }
+
+  private boolean isIndexKey(int ordinal) {
+    ColumnDefinition column = table.columns().get(ordinal);
+    return column.isIndexTerms() || column.name().startsWith(ColumnDefinition.INDEX_EXPRESSION);
+  }
+
+  private Expression condition(int ordinal) {
+    return ((Expression.Case) Objects.requireNonNull(kept.get(ordinal))).conditions().getFirst();
+  }
+
+  private static Expression unguarded(Expression value, List<Expression> conditions) {
+    return value instanceof Expression.Case guard && conditions.containsAll(guard.conditions())
+        ? guard.results().getFirst()
+        : Operands.replaced(value, operand -> unguarded(operand, conditions));
+  }
+
+  /**
+   * Whether the condition of a partial index contains an index key. The column of the key may be
+   * NULL where the condition fails, so a filter that reads it no longer implies the condition.
+   */
+  private boolean readsIndexKey(Expression expression) {
+    return kept.entrySet().stream()
+            .anyMatch(entry -> isIndexKey(entry.getKey()) && entry.getValue().equals(expression))
+        || Operands.of(expression).stream().anyMatch(this::readsIndexKey);
+  }
+
   /** What the generated columns hold, by their ordinals. */
   Map<Integer, Expression> expressions() {
     return kept;
+  }
+
+  /** A filter that implies the conditions in some columns, with kept expressions replaced. */
+  RexNode replaced(RexNode filter, Set<Integer> conditionColumns, RexBuilder builder) {
+    List<RexNode> conjuncts = new ArrayList<>(List.of(replaced(filter)));
+    for (int column : conditionColumns) {
+      if (readsIndexKey(condition(column))) {
+        conjuncts.add(
+            builder.makeCall(
+                SqlStdOperatorTable.IS_NOT_NULL, RexInputRef.of(column, optTable.getRowType())));
+      }
+    }
+    return conjuncts.size() == 1
+        ? conjuncts.getFirst()
+        : RexUtil.composeConjunction(builder, conjuncts);
   }
 
   /** A condition over the table's fields, with kept expressions replaced by their columns. */

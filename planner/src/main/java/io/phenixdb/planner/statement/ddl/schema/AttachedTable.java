@@ -6,6 +6,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -157,6 +158,6 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
   }
 
   private static List<String> titles(TableDefinition of, List<Integer> ordinals) {
-    return ordinals.stream().map(ordinal -> of.columns().get(ordinal).title()).toList();
+    return ordinals.stream().map(ordinal -> PartialIndexKeys.title(of, ordinal)).toList();
   }
 }

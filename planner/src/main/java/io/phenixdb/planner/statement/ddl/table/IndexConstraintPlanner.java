@@ -49,7 +49,7 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
 
   /** Adds EXCLUDE. Storage finds rows by the columns that must be equal, whatever the method is. */
   void addExclusion() {
-    IndexedColumns columns = new IndexedColumns(scope, draft);
+    IndexedColumns columns = new IndexedColumns(scope, draft, constraint.condition());
     List<Operator> operators = new ArrayList<>();
     for (SqlNode element : constraint.columns()) {
       columns.add((IndexColumn) element);
@@ -58,9 +58,7 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
       operators.add(
           operator(element, constraint.options().operators().get(operators.size()), type));
     }
-    if (constraint.condition() != null) {
-      columns.addCondition(constraint.condition());
-    }
+    columns.addCondition();
     String method = constraint.options().method();
     boolean ordered = method == null || method.equals("btree");
     add(

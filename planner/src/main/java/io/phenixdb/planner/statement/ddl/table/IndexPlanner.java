@@ -235,7 +235,7 @@ public record IndexPlanner(DdlScope scope) {
 
   private IndexedColumns columns(
       CreateIndex statement, TableDraft draft, boolean inverted, boolean unbuilt) {
-    IndexedColumns columns = new IndexedColumns(scope, draft);
+    IndexedColumns columns = new IndexedColumns(scope, draft, statement.clauses().where());
     for (IndexColumn column : statement.columns()) {
       if (inverted) {
         columns.addTerms(column);
@@ -258,10 +258,7 @@ public record IndexPlanner(DdlScope scope) {
             column, draft.columns.get(columns.ordinals().getLast()).type());
       }
     }
-    SqlNode condition = statement.clauses().where();
-    if (condition != null) {
-      columns.addCondition(condition);
-    }
+    columns.addCondition();
     return columns;
   }
 

@@ -13,6 +13,7 @@ import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;
+import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -41,7 +42,15 @@ public final class IndexedColumns {
   private final List<String> words = new ArrayList<>();
   private final List<IndexClauses.Key> keys = new ArrayList<>();
 
+  /** The predicate of a partial index, or null. */
+  private final @Nullable SqlNode condition;
+
   IndexedColumns(DdlScope scope, TableDraft draft) {
+    this(scope, draft, null);
+  }
+
+  IndexedColumns(DdlScope scope, TableDraft draft, @Nullable SqlNode condition) {
+    this.condition = condition;
     this.scope = scope;
     this.draft = draft;
   }
@@ -86,10 +95,19 @@ public final class IndexedColumns {
       ordinals.add(CatalogNames.column(draft.definition(), own));
       words.add(CatalogNames.last(own));
     } else {
-      ordinals.add(kept(expression, ColumnDefinition.INDEX_EXPRESSION));
+      ordinals.add(kept(guarded(expression), ColumnDefinition.INDEX_EXPRESSION));
       words.add(word(expression));
     }
     keys.add(key(column, collationText));
+  }
+
+  /**
+   * An expression that is computed for the rows of the index alone; see {@link PartialIndexKeys}.
+   */
+  private SqlNode guarded(SqlNode expression) {
+    return condition == null || expression instanceof SqlIdentifier
+        ? expression
+        : Trees.when(condition, expression, null);
   }
 
   private static IndexClauses.Key key(IndexColumn column, @Nullable String collation) {
@@ -119,7 +137,7 @@ public final class IndexedColumns {
   void addTerms(IndexColumn column) {
     SqlNode expression = column.expression();
     keys.add(key(column, null));
-    ordinals.add(kept(expression, ColumnDefinition.INDEX_TERMS));
+    ordinals.add(kept(guarded(expression), ColumnDefinition.INDEX_TERMS));
     words.add(
         expression instanceof SqlIdentifier name ? CatalogNames.last(name) : word(expression));
   }
@@ -135,8 +153,11 @@ public final class IndexedColumns {
         : "expr";
   }
 
-  /** Adds the condition of a partial index; it comes last. */
-  void addCondition(SqlNode condition) {
+  /** Adds the condition if the index is partial; it comes last. */
+  void addCondition() {
+    if (condition == null) {
+      return;
+    }
     int ordinal = kept(condition, ColumnDefinition.INDEX_CONDITION);
     if (draft.columns.get(ordinal).type().kind() != TypeKind.BOOLEAN) {
       throw StatementErrors.at(
