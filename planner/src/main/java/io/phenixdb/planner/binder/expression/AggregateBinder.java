@@ -54,8 +54,6 @@ final class AggregateBinder {
           "JSONB_OBJECT_AGG_STRICT",
           "JSON_OBJECTAGG");
   private static final Set<String> ORDERED_SET = Set.of("PERCENTILE_CONT", "PERCENTILE_DISC");
-  private static final Set<AggregateFunction> ORDER_SENSITIVE =
-      Set.of(AggregateFunction.ARRAY_AGG, AggregateFunction.LISTAGG);
 
   /** The sum of ten billion such numbers still fits a DECIMAL. */
   private static final int MAX_SUMMED_DIGITS = 28;
@@ -255,7 +253,7 @@ final class AggregateBinder {
                 inputs,
                 syntax.isDistinct(),
                 condition,
-                ORDER_SENSITIVE.contains(function) ? orderOf(inputs.getFirst()) : List.of(),
+                function.isOrderSensitive() ? orderOf(inputs.getFirst()) : List.of(),
                 make.type(Objects.requireNonNullElse(type, resolved.type()), true)));
     boolean counts =
         function == AggregateFunction.REGR_COUNT

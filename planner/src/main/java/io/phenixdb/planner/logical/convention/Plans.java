@@ -44,6 +44,11 @@ public final class Plans {
     return project(input, values, old.getRowType().getFieldNames());
   }
 
+  /** The first columns of an input, as many as the operator that it replaces has. */
+  public static LogicalProject leadingColumns(RelNode input, RelNode old) {
+    return projectAs(input, columns(input).subList(0, old.getRowType().getFieldCount()), old);
+  }
+
   public static LogicalJoin join(RelNode left, JoinRelType type, RelNode right, RexNode on) {
     return LogicalJoin.create(left, right, List.of(), on, Set.of(), type);
   }

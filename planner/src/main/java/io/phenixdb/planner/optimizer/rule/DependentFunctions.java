@@ -50,9 +50,7 @@ final class DependentFunctions extends RelHomogeneousShuttle {
   @Override
   public RelNode visit(RelNode other) {
     RelNode rel = super.visit(other);
-    return rel instanceof Correlate correlate
-            && !isChain(correlate.getRight())
-            && !VolatileCalls.areIn(correlate)
+    return rel instanceof Correlate correlate && !isChain(correlate.getRight())
         ? correlate.copy(
             correlate.getTraitSet(),
             List.of(correlate.getLeft(), correlate.getRight().accept(new Functions(correlate))))
@@ -60,7 +58,7 @@ final class DependentFunctions extends RelHomogeneousShuttle {
   }
 
   /** Whether the rows of a function are what a lateral join adds to each row. */
-  private static boolean isChain(RelNode rel) {
+  static boolean isChain(RelNode rel) {
     return switch (rel) {
       case Uncollect _ -> true;
       case Project project -> isChain(project.getInput());
@@ -75,9 +73,14 @@ final class DependentFunctions extends RelHomogeneousShuttle {
     private final Correlate outer;
     private final CorrelationId row;
 
+    /** The columns that {@link OuterDomain} has added. */
+    private final ImmutableBitSet unread;
+
     Functions(Correlate outer) {
       this.outer = outer;
       this.row = outer.getCorrelationId();
+      this.unread =
+          outer.getRequiredColumns().except(RelOptUtil.correlationColumns(row, outer.getRight()));
     }
 
     @Override
@@ -89,7 +92,7 @@ final class DependentFunctions extends RelHomogeneousShuttle {
     }
 
     private RelNode forAllRows(Uncollect function) {
-      List<Integer> fields = List.copyOf(read(function.getInput()));
+      List<Integer> fields = ImmutableBitSet.of(read(function.getInput())).union(unread).asList();
       RelNode values =
           builder
               .push(outer.getLeft())

@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
+import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
@@ -162,7 +163,7 @@ final class EagerAggregation extends RelHomogeneousShuttle {
               .map(columns::get)
               .allMatch(argument ->
                   fields.contains(RelOptUtil.InputFinder.bits(argument))
-                      && SafeExpressions.neverFails(argument));
+                      && Failure.of(argument) == Failure.NEVER);
     }
 
     boolean pays() {

@@ -3,11 +3,10 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
-import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.ValueForms;
-import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.planner.optimizer.fact.EqualValues;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -90,13 +89,12 @@ final class FilterPushdownRule extends RelOptRule {
     };
   }
 
-  /** Only a comparison is sure to treat equal keys alike, such as the numbers 1.0 and 1.00. */
+  /** Whether a condition on a column keeps or removes whole partitions of the windows. */
   private static boolean keepsPartitions(RexNode term, Project project, int field) {
     RexNode key = project.getProjects().get(field);
-    DataType type = TypeMapping.dataType(key.getType());
     return RexUtil.isDeterministic(key)
         && Rewrites.isPartitionKey(project, key)
-        && (Casts.isInteger(type) || type.isText() || isLeakproof(term));
+        && (EqualValues.areIdentical(key.getType()) || EqualValues.areAlikeTo(term));
   }
 
   /** Whether an expression reveals nothing of a row by an error or a side effect. */

@@ -1,22 +1,20 @@
 package io.phenixdb.planner.optimizer.rule;
 
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelHomogeneousShuttle;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.AsofJoin;
+import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexOver;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
 import org.apache.calcite.tools.RelBuilder;
 
 /**
  * Lateral joins as joins with what their right side is for all the rows of the left together
- * (Neumann, Improving Unnesting of Complex Queries, BTW 2025). A right side that reads a function's
- * rows stays as it is.
+ * (Neumann, Improving Unnesting of Complex Queries, BTW 2025). A join stays as it is if its right
+ * side reads a function's rows, or if {@link Decorrelation} does not allow the change.
  *
  * <p>Each one that reads no outer row is decorrelated separately, because Calcite confuses the
  * columns of consecutive ones.
@@ -24,66 +22,67 @@ import org.apache.calcite.tools.RelBuilder;
  * <p>The class that does this is experimental in Calcite, so an upgrade must run the random
  * queries.
  */
-final class LateralJoins extends RelHomogeneousShuttle {
+final class LateralJoins {
   private final RelBuilder builder;
 
   LateralJoins(RelBuilder builder) {
     this.builder = builder;
   }
 
-  @Override
-  public RelNode visit(RelNode other) {
-    if (!(other instanceof Correlate correlate)) {
-      return super.visit(other);
+  /** The plan without the lateral joins that can be decorrelated. */
+  RelNode decorrelated(RelNode plan) {
+    if (!Plans.has(plan, Correlate.class)) {
+      return plan;
     }
-    RelNode prepared =
-        correlate.copy(
-            correlate.getTraitSet(),
-            correlate.getLeft().accept(this),
-            correlate.getRight().accept(new SelfContainedParts()),
-            correlate.getCorrelationId(),
-            correlate.getRequiredColumns(),
-            correlate.getJoinType());
-    // Decorrelation computes the left side twice, and the right side once for equal values.
-    return hasDependentAsofJoin(correlate.getRight())
-            || hasDependentWindowOrder(correlate.getRight())
-            || VolatileCalls.areIn(correlate)
-        ? prepared
-        : TopDownGeneralDecorrelator.decorrelateQuery(prepared, builder);
+    RelNode rel = OuterDomain.madeExact(withKeptJoins(plan.accept(new UnrelatedJoins())));
+    rel = unnested(rel.accept(new DependentFunctions(builder)).accept(new OuterEqualities()));
+    return Rewrites.bottomUp(rel, each -> each instanceof KeptJoin kept ? kept.join : each);
   }
 
-  /** The decorrelator would take such a join for an ordinary one. */
-  private static boolean hasDependentAsofJoin(RelNode rel) {
-    return rel instanceof AsofJoin
-        ? !RelOptUtil.getVariablesUsed(rel).isEmpty()
-        : rel.getInputs().stream().anyMatch(LateralJoins::hasDependentAsofJoin);
+  private RelNode withKeptJoins(RelNode rel) {
+    return rel instanceof Correlate join
+            && !Decorrelation.isDependent(join)
+            && !Decorrelation.isValid(join)
+        ? new KeptJoin(withIndependentParts(join, this::decorrelated))
+        : withInputs(rel, this::withKeptJoins);
   }
 
-  /** The decorrelator would leave the outer columns in the ORDER BY of a window. */
-  private static boolean hasDependentWindowOrder(RelNode rel) {
-    return (rel instanceof Project project
-            && project.getProjects().stream().anyMatch(LateralJoins::hasDependentWindowOrder))
-        || rel.getInputs().stream().anyMatch(LateralJoins::hasDependentWindowOrder);
+  private RelNode unnested(RelNode rel) {
+    return rel instanceof Correlate join
+        ? OuterDomain.withoutEarlierJoins(
+            TopDownGeneralDecorrelator.decorrelateQuery(
+                withIndependentParts(join, this::unnested), builder))
+        : withInputs(rel, this::unnested);
   }
 
-  private static boolean hasDependentWindowOrder(RexNode value) {
-    return switch (value) {
-      case RexOver over ->
-          over.getWindow().orderKeys.stream()
-              .anyMatch(key -> RexUtil.containsCorrelation(key.left));
-      case RexCall call ->
-          call.getOperands().stream().anyMatch(LateralJoins::hasDependentWindowOrder);
-      default -> false;
-    };
+  /** Rewrites the largest parts below an operator that read no outer row. */
+  private static RelNode withIndependentParts(RelNode rel, UnaryOperator<RelNode> rewrite) {
+    return withInputs(
+        rel,
+        input ->
+            Decorrelation.isDependent(input)
+                ? withIndependentParts(input, rewrite)
+                : rewrite.apply(input));
   }
 
-  /** Treats the parts of a right side that read nothing from outside. */
-  private final class SelfContainedParts extends RelHomogeneousShuttle {
+  private static RelNode withInputs(RelNode rel, UnaryOperator<RelNode> rewrite) {
+    List<RelNode> inputs = rel.getInputs().stream().map(rewrite).toList();
+    return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+  }
+
+  /** Hides a join from the decorrelator, which rewrites all that it finds below another one. */
+  private static final class KeptJoin extends AbstractRelNode {
+    private final RelNode join;
+
+    KeptJoin(RelNode join) {
+      super(join.getCluster(), join.getTraitSet());
+      this.rowType = join.getRowType();
+      this.join = join;
+    }
+
     @Override
-    public RelNode visit(RelNode other) {
-      return RelOptUtil.getVariablesUsed(other).isEmpty()
-          ? other.accept(LateralJoins.this)
-          : super.visit(other);
+    public RelWriter explainTerms(RelWriter writer) {
+      return super.explainTerms(writer).item("join", join.getId());
     }
   }
 }

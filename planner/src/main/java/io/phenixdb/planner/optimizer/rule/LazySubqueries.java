@@ -11,6 +11,7 @@ import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import org.apache.calcite.rel.core.RepeatUnion;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -61,16 +63,19 @@ public final class LazySubqueries extends RexShuttle {
   private enum Guard {
     NONE,
     LOGIC,
-    CHOICE
+    CHOICE,
+    /** The operator is above a small limit. */
+    LIMIT
   }
 
   private final RelNode owner;
   private final SubqueryParameters parameters;
   private final ExpressionBuilder builder;
   private final PhenixTypeFactory types;
-  private Guard guard = Guard.NONE;
+  private Guard guard;
 
-  private LazySubqueries(RelNode owner, SubqueryParameters parameters) {
+  private LazySubqueries(RelNode owner, SubqueryParameters parameters, Guard guard) {
+    this.guard = guard;
     this.owner = owner;
     this.parameters = parameters;
     this.builder = (ExpressionBuilder) owner.getCluster().getRexBuilder();
@@ -82,7 +87,20 @@ public final class LazySubqueries extends RexShuttle {
     if (!NestedQueries.areIn(plan)) {
       return plan;
     }
-    return Rewrites.bottomUp(plan, rel -> rel.accept(new LazySubqueries(rel, parameters)));
+    return Rewrites.bottomUp(plan, rel -> ofOperator(rel, parameters));
+  }
+
+  private static RelNode ofOperator(RelNode rel, SubqueryParameters parameters) {
+    if (PageSubqueries.lifted(rel) instanceof Project page) {
+      return page.accept(new LazySubqueries(page, parameters, Guard.LIMIT));
+    }
+    RelNode lazy = rel.accept(new LazySubqueries(rel, parameters, Guard.NONE));
+    // Calcite takes a join that still declares variables for a lateral one.
+    return lazy instanceof LogicalJoin join
+            && !join.getVariablesSet().isEmpty()
+            && !NestedQueries.areAt(join)
+        ? Plans.join(join.getLeft(), join.getJoinType(), join.getRight(), join.getCondition())
+        : lazy;
   }
 
   @Override
@@ -93,7 +111,7 @@ public final class LazySubqueries extends RexShuttle {
       operands.add(operand.accept(this));
       guard =
           switch (call.getKind()) {
-            case CASE, COALESCE -> Guard.CHOICE;
+            case CASE, COALESCE -> outer == Guard.LIMIT ? outer : Guard.CHOICE;
             case AND, OR -> outer == Guard.NONE ? Guard.LOGIC : outer;
             default -> outer;
           };
@@ -149,9 +167,17 @@ public final class LazySubqueries extends RexShuttle {
               : !Plans.has(subquery.rel, TableScan.class)
                   && !Plans.has(subquery.rel, TableFunctionScan.class)
                   && !RelOptUtil.getVariablesUsed(subquery.rel).isEmpty()
-                  && FallibleQueries.mayFail(subquery);
-      case CHOICE -> recursive || FallibleQueries.mayFail(subquery);
+                  && mayFail(subquery);
+      case CHOICE -> recursive || mayFail(subquery);
+      case LIMIT -> true;
     };
+  }
+
+  /** Overflow does not count: most subqueries have some arithmetic, and should remain joins. */
+  private static boolean mayFail(RexSubQuery subquery) {
+    return subquery.getOperands().stream().anyMatch(value -> Failure.of(value) == Failure.POSSIBLE)
+        || NestedQueries.anyCall(subquery.rel, call -> Failure.ofCall(call) == Failure.POSSIBLE)
+        || Plans.has(subquery.rel, TableFunctionScan.class);
   }
 
   /** The array is computed once, on first use. It is sorted for a binary search. */

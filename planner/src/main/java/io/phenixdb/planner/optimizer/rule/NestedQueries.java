@@ -15,6 +15,11 @@ record NestedQueries(UnaryOperator<RelNode> rewrite) {
 
   /** Whether a plan has a lateral join, or a subquery in an expression. */
   static boolean areIn(RelNode rel) {
+    return areAt(rel) || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
+  }
+
+  /** The same for one operator, without its inputs. */
+  static boolean areAt(RelNode rel) {
     boolean[] found = {rel instanceof Correlate};
     var unused =
         rel.accept(
@@ -25,7 +30,7 @@ record NestedQueries(UnaryOperator<RelNode> rewrite) {
                 return subquery;
               }
             });
-    return found[0] || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
+    return found[0];
   }
 
   /** Whether a call or a subquery anywhere in a plan passes a test. */

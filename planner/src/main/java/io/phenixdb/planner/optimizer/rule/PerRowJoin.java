@@ -44,8 +44,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lateral join that is not decorrelated yet, because an index answers its right side for one row.
- * Whether it runs row by row is decided when the number of left rows is known. Immutable.
+ * A lateral join that is not decorrelated yet, because an index answers its right side for one row,
+ * or because its left rows must be stored first. Whether it runs row by row is decided when the
+ * number of left rows is known. Immutable.
  */
 public final class PerRowJoin extends SingleRel {
   private static final double MIN_TABLE_ROWS = 1_000;
@@ -89,7 +90,8 @@ public final class PerRowJoin extends SingleRel {
         : copy;
   }
 
-  private static boolean isPage(Sort sort) {
+  /** Whether a sort returns few rows, as far as is known. */
+  static boolean isPage(Sort sort) {
     return sort.fetch != null
         && !(sort.fetch instanceof RexLiteral rows
             && rows.getValue() instanceof Number count
@@ -97,12 +99,21 @@ public final class PerRowJoin extends SingleRel {
   }
 
   private static @Nullable PerRowJoin of(Correlate join, boolean onPage, PlanLowering lowering) {
+    List<Integer> arguments =
+        RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight()).asList();
     // A join over a lowered part is the fallback of such a join.
     if (join.getLeft() instanceof LoweredRel
-        || tables(join.getRight())
-            .noneMatch(path -> path.optTable().getRowCount() >= MIN_TABLE_ROWS)
-        || !RelOptUtil.getVariablesUsed(join).isEmpty()
+        || arguments.isEmpty()
+        || Decorrelation.isDependent(join)
         || VolatileCalls.areIn(join.getRight())) {
+      return null;
+    }
+    PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
+    if (Decorrelation.needsStoredLeft(join)) {
+      return candidate;
+    }
+    if (tables(join.getRight())
+        .noneMatch(path -> path.optTable().getRowCount() >= MIN_TABLE_ROWS)) {
       return null;
     }
     PlanningContext context = lowering.context();
@@ -111,12 +122,9 @@ public final class PerRowJoin extends SingleRel {
             && tables(join.getRight())
                 .allMatch(path -> context.catalog().sharding().of(path.table().id()) == null)
             && (onPage || Plans.rows(SegmentScans.gather(join.getLeft())) <= FEW_ROWS);
-    List<Integer> arguments =
-        RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight()).asList();
-    if (arguments.isEmpty() || !(few || mayStopEarly(join.getRight()))) {
+    if (!(few || mayStopEarly(join.getRight()))) {
       return null;
     }
-    PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
     PhysicalPlan right =
         lowering.plan(
             withoutNested(

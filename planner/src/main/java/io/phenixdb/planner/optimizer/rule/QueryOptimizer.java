@@ -38,7 +38,7 @@ import org.apache.calcite.tools.RelBuilderFactory;
  * <ol>
  *   <li>EXISTS and IN become semi-joins; other correlated subqueries become lateral joins; lateral
  *       nearest-neighbour queries become kNN joins
- *   <li>decorrelation
+ *   <li>decorrelation, where it keeps the result
  *   <li>filters go down, projections merge, unused columns go away
  *   <li>searches of vectors and texts, and graph expansions, are recognised
  *   <li>inner joins get the order that is estimated to be cheapest
@@ -148,15 +148,14 @@ public final class QueryOptimizer {
     rel = context.rewrites() ? PerRowJoin.extracted(rel, lowering) : rel;
     rel = Rules.apply(rel, new NearestNeighborJoinRule(context, false));
     rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
-    rel = rel.accept(new DependentFunctions(builder));
-    rel = rel.accept(new UnrelatedJoins()).accept(new OuterEqualities());
-    rel = rel.accept(new LateralJoins(builder));
+    rel = new LateralJoins(builder).decorrelated(rel);
     return PlacedScan.replaced(OrderedAggregates.reveal(AggregateColumns.reveal(rel)));
   }
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
     RelNode rel =
-        new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(plan);
+        new NestedQueries(query -> preparedWithSubqueries(query, builder))
+            .rewritten(ExplicitOrders.of(plan));
     rel = Rules.apply(rel, new SemiJoinRule()).accept(new PassedValues());
     return Rules.apply(
         OnlyRows.checked(rel, builder),
@@ -193,8 +192,7 @@ public final class QueryOptimizer {
         CoreRules.JOIN_CONDITION_PUSH,
         CoreRules.FILTER_PROJECT_TRANSPOSE,
         new FilterPushdownRule(),
-        FilterBelowGroups.RULE,
-        CoreRules.FILTER_SET_OP_TRANSPOSE,
+        new FilterBelowGroups(),
         CoreRules.FILTER_MERGE,
         CoreRules.PROJECT_MERGE,
         CoreRules.PROJECT_REMOVE,

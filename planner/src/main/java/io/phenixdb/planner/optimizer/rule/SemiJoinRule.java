@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
+import io.phenixdb.planner.optimizer.fact.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptPredicateList;
@@ -129,10 +130,27 @@ final class SemiJoinRule extends RelOptRule {
             || RexUtil.containsCorrelation(left)) {
           return null;
         }
-        conditions.add(
-            filter.getCluster().getRexBuilder().makeCall(SqlStdOperatorTable.EQUALS, left, right));
+        RexNode equality =
+            equality(left, right, filters.conditions(), filter.getCluster().getRexBuilder());
+        if (equality == null) {
+          return null;
+        }
+        conditions.add(equality);
       }
     }
     return new Existence(filters.rows(), conditions, negated);
+  }
+
+  /**
+   * The comparison of IN. A column that may fail must not be computed for rows that the conditions
+   * on the outer row exclude, so it cannot be a key of the join; null where it would have to be.
+   */
+  private static @Nullable RexNode equality(
+      RexNode left, RexNode right, List<RexNode> selection, RexBuilder builder) {
+    RexNode equality = builder.makeCall(SqlStdOperatorTable.EQUALS, left, right);
+    if (selection.isEmpty() || Failure.overColumns(right) != Failure.POSSIBLE) {
+      return equality;
+    }
+    return RexUtil.containsInputRef(left) ? null : SelectedRows.after(selection, equality, builder);
   }
 }
