@@ -203,8 +203,8 @@ public record SettingDefinition(
         new SettingDefinition(
             CATALOG_NAMES,
             "standard",
-            "What the catalog calls the default schema and the types: standard (main, VARCHAR) or"
-                + " postgresql (public, character varying), as PostgreSQL's clients expect.",
+            "The SQL dialect, with the names that the catalog shows: standard (main, VARCHAR) or"
+                + " postgresql (public, character varying).",
             SettingDefinition::catalogNames),
         new SettingDefinition(
             APPLICATION_NAME, "", "The client's name, shown in sys.sessions.", value -> value),
