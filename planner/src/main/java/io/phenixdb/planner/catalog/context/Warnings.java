@@ -43,7 +43,7 @@ public final class Warnings {
       if (!error.state().code().startsWith("22") && !error.state().code().startsWith("42")) {
         throw error;
       }
-      raise(error.getMessage());
+      raise(String.valueOf(error.getMessage()));
     }
   }
 

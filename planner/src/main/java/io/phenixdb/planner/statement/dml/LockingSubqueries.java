@@ -111,7 +111,7 @@ final class LockingSubqueries extends ModificationShuttle {
       if (!isRefusal(error)) {
         throw error;
       }
-      warnIgnored(error.getMessage());
+      warnIgnored(String.valueOf(error.getMessage()));
     }
     return query;
   }

@@ -61,7 +61,7 @@ public final class ModificationPlanner {
       }
       scope.setNamed(outer);
       PlannedStatement.Modification planned = plan(unlocked, scope);
-      LockingSubqueries.warnIgnored(error.getMessage());
+      LockingSubqueries.warnIgnored(String.valueOf(error.getMessage()));
       return planned;
     }
   }
