@@ -120,6 +120,7 @@
     <phenix.test.jit.simple>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</phenix.test.jit.simple>
     <!-- As in the launcher: less inlining halves the work of the optimizing compiler. -->
     <phenix.test.jit.optimizing>-XX:InlineSmallCode=700 -XX:FreqInlineSize=120 -XX:CompileCommand=quiet -XX:CompileCommand=inline,io.phenixdb.storage.kernel.Simd*::*</phenix.test.jit.optimizing>
+    <phenix.test.jit.quick>${phenix.test.jit.simple}</phenix.test.jit.quick>
     <!-- Modules whose long tests compute much, or run the SIMD kernels, choose the optimizing one. -->
     <phenix.test.jit.long>${phenix.test.jit.simple}</phenix.test.jit.long>
     <phenix.test.pages></phenix.test.pages>
@@ -458,7 +459,7 @@
                       test.classpath=${test.classpath}
                       test.options=--release ${maven.compiler.testRelease} ${phenix.module.options}
                       test.all.long=${phenix.test.all.long}
-                      quick.flags=${phenix.test.flags} ${phenix.test.jit.simple}
+                      quick.flags=${phenix.test.flags} ${phenix.test.jit.quick}
                       long.flags=${phenix.test.flags} ${phenix.test.jit.long}
                     </echo>
                   </target>

@@ -9,6 +9,7 @@
   <artifactId>phenix-benchmarks</artifactId>
   <name>PhenixDB benchmarks</name>
   <properties>
+    <phenix.test.all.long>true</phenix.test.all.long>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
     <!-- Peers are measured in their current versions, whichever the other modules use. -->
     <h2.version>2.6.260</h2.version>

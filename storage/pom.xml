@@ -10,7 +10,8 @@
   <name>PhenixDB storage</name>
   <properties>
     <phenix.module.options>--add-modules=jdk.incubator.vector</phenix.module.options>
-    <!-- The SIMD kernels are used only with the optimizing compiler. -->
+    <!-- The Vector API and the ciphers need the optimizing compiler. -->
+    <phenix.test.jit.quick>${phenix.test.jit.optimizing}</phenix.test.jit.quick>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>

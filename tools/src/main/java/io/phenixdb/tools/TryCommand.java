@@ -24,7 +24,7 @@ final class TryCommand {
           "remote", List.of("RemoteScriptsTest"),
           "postgres", List.of("PostgresScriptsTest#all*"),
           "shards", List.of("ShardedScriptsTest"),
-          "cluster", List.of("ClusterScriptsTest"),
+          "cluster", List.of("ClusterScriptsTest#scripts*"),
           "all",
               List.of(
                   "EmbeddedScriptsTest",

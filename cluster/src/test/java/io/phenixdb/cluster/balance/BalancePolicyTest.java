@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BalancePolicyTest extends ClusterModel {
@@ -35,6 +36,7 @@ class BalancePolicyTest extends ClusterModel {
   }
 
   @Test
+  @Tag("long")
   void aNewNodeGetsItsShareOfTheLoadOfUnequalShards() {
     for (int seed = 0; seed < 50; seed++) {
       Random random = new Random(seed);

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A batch of insertions must end as the same insertions one by one do. */
+@Tag("long")
 final class BatchInsertTest {
   private static final List<String> TABLES =
       List.of(

@@ -22,6 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class ChangeConsumerTest {
   }
 
   @Test
+  @Tag("long")
   void behindEachCommitOfALongFeedComesTheNextOne() {
     for (int id = 0; id < 60; id++) {
       run(session, "INSERT INTO item VALUES (?, REPEAT('x', ?))", id, id % 7 * 200_000);

@@ -22,12 +22,14 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables with history against a log of their states that the test keeps. */
+@Tag("long")
 class HistoryTest {
   private static final String STATE = "SELECT * FROM item ORDER BY id";
   private static final String PAST = "SELECT * FROM item FOR SYSTEM_TIME AS OF ? ORDER BY id";

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * the enumeration of all walks, and walks against WITH RECURSIVE. The slow test takes its first
  * seed from the system property {@code phenix.test.seed}.
  */
+@Tag("long")
 class RandomPatternTest {
   private static final int GRAPHS = 4;
   private static final int PATTERNS_A_GRAPH = 25;
@@ -73,7 +74,6 @@ class RandomPatternTest {
   }
 
   @Test
-  @Tag("long")
   void manyPatternsFindWhatTheEnumerationOfAllWalksFinds() {
     check(Long.getLong("phenix.test.seed", 1_000), MANY_GRAPHS);
   }

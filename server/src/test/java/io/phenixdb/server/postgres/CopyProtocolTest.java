@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +136,7 @@ class CopyProtocolTest {
   }
 
   @Test
+  @Tag("long")
   void manyRowsPassInPieces() throws Exception {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 50_000; i++) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * memory} that had run {@code library.sql}: {@code postgresql.txt} by {@link DriverMetadata}, those
  * of SQLAlchemy by {@code reflection.py}.
  */
+@Tag("long")
 class DriverMetadataTest {
   private static RunningServer server;
   @TempDir private Path folder;

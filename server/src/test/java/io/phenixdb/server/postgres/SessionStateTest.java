@@ -18,6 +18,7 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ import org.postgresql.PGConnection;
 /**
  * What the end of a transaction and DISCARD ALL do to settings, roles and cursors, on both ports.
  */
+@Tag("long")
 class SessionStateTest {
   private static final String TENANT = "SELECT current_setting('app.tenant', true)";
   private static final String HELD = " CURSOR WITH HOLD FOR SELECT * FROM generate_series(1, 3)";

@@ -11,14 +11,12 @@ import java.sql.SQLException;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention, tiers and the change feed of a parent include its descendants. */
-@Tag("long")
 class InheritedStorageTest {
   private static final String EXPIRE = " SET TIERING ON (at) (HOT, DELETE AFTER INTERVAL '1' DAY)";
   private static final String FREEZE = " ADD TIER POLICY p MOVE TO COLD AFTER INTERVAL '0' SECOND";

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -183,6 +184,7 @@ class RowGoalTest {
         "SELECT doc FROM chunk GROUP BY doc HAVING min({d}) < 1.5 ORDER BY min({d})",
         "SELECT id FROM (SELECT DISTINCT ON (doc) id, 2 - {d} AS s FROM chunk ORDER BY doc, s DESC) b WHERE s > 0.5 ORDER BY s DESC"
       })
+  @Tag("long")
   void aThresholdEndsTheSearch(String query) throws SQLException {
     assertFirstRunReadsFew(withDistance(query + " LIMIT 30"));
   }
@@ -270,6 +272,7 @@ class RowGoalTest {
   }
 
   @Test
+  @Tag("long")
   void moreOrFewerQueryVectorsThanExpectedGiveTheSameRows() throws SQLException {
     String sql =
         JOINED

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Statements with auto-commit that meet at one row: each gets through, none is lost. */
+@Tag("long")
 class ContentionTest {
   private static final String URL = "jdbc:phenix:mem:contention";
   private static final int SESSIONS = 8;

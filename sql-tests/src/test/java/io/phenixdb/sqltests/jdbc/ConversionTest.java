@@ -21,14 +21,12 @@ import java.util.TimeZone;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every getter over every type, forward and scrolling: {@code conversions.txt} holds for each value
  * what each getter gives, or the SQLSTATE with which it refuses.
  */
-@Tag("long")
 class ConversionTest extends BothUrls {
   /** Reads a column in one form. */
   private interface Getter {

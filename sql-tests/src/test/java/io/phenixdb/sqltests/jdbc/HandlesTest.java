@@ -26,12 +26,10 @@ import java.util.List;
 import java.util.TimeZone;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What hangs on a connection: wrappers, large objects, arrays, calendars, threads, results. */
-@Tag("long")
 class HandlesTest extends BothUrls {
   @Override
   List<String> schema() {

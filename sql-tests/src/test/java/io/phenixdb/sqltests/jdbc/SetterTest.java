@@ -28,14 +28,12 @@ import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every setter into every type: {@code setters.txt} holds what the database makes of the value, or
  * the SQLSTATE with which it refuses.
  */
-@Tag("long")
 class SetterTest extends BothUrls {
   /** Binds the only parameter in one form. */
   private interface Setter {

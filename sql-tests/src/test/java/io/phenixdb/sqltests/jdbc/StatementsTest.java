@@ -30,13 +30,11 @@ import javax.sql.ConnectionEvent;
 import javax.sql.ConnectionEventListener;
 import javax.sql.PooledConnection;
 import javax.sql.XADataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated keys, batches, transactions, errors, cancelling, closed handles and data sources. */
-@Tag("long")
 class StatementsTest extends BothUrls {
   private static final String ENDLESS =
       "SELECT COUNT(*) FROM generate_series(1, 3000000) AS a (x), generate_series(1, 3000000) AS b (y)"

@@ -8,18 +8,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each script needs a new cluster, so all of them run only with {@code -Dphenix.test.scale}. */
-@Tag("long")
 class ClusterScriptsTest {
   private static final Set<String> SOME =
       Set.of(
           "constraint-kinds",
           "ordered-indexes",
-          "referential-actions",
           "row-security-search",
           "text-variants",
           "valid-time",
           "vector-filters");
 
+  @TestFactory
+  Stream<DynamicTest> oneScriptHasItsResults() throws Exception {
+    return Scripts.tests(Way.CLUSTER)
+        .filter(test -> test.getDisplayName().equals("referential-actions.sqltest"));
+  }
+
+  @Tag("long")
   @TestFactory
   Stream<DynamicTest> scriptsHaveTheirResultsOnTheShardsOfACluster() throws Exception {
     boolean all =

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of graphs: written by checkpoints, used by openings, never needed. */
+@Tag("long")
 class GraphFilesTest {
   private static final int PAPERS = 1_500;
   private static final int CITATIONS = 6_000;
@@ -238,7 +239,6 @@ class GraphFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"INTEGER", "VARCHAR"})
-  @Tag("long")
   void anOpeningTakesTheGraphFromItsFileAndLaterRowsFromTheTables(String key) throws IOException {
     DataType type = key.equals("INTEGER") ? DataType.INTEGER : DataType.VARCHAR;
     paper = papers(type);

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a full disk, a wrong clock or the end of a process does to the journal. */
+@Tag("long")
 class JournalFaultTest {
   private static final TableDefinition TABLE =
       Tables.table(1, "t")
@@ -301,7 +302,6 @@ class JournalFaultTest {
   }
 
   @Test
-  @Tag("long")
   void aClockThatIsWrongForAWhileStopsAndHidesNothing() {
     Instant right = now;
     List<Duration> errors =
@@ -340,7 +340,6 @@ class JournalFaultTest {
 
   /** Databases whose journal went by the calendar and by process ids. */
   @Test
-  @Tag("long")
   void journalsThatWentByTheCalendarAreWhole() throws IOException {
     for (String left : List.of("wrong-clock", "killed")) {
       Path path = folder.resolve(left);

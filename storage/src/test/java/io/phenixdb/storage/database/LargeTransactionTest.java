@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions that are many times larger than the memory for new rows. */
+@Tag("long")
 final class LargeTransactionTest {
   private static final long BUDGET = 2 << 20;
   private static final int ROWS = 50_000;
@@ -127,7 +128,6 @@ final class LargeTransactionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  @Tag("long")
   void everythingInOneIsThereAfterwardsAndAfterACrash(long seed) throws IOException {
     Random random = new Random(seed);
     Path database = folder.resolve("db");
@@ -175,7 +175,6 @@ final class LargeTransactionTest {
 
   /** The feed takes the rows from the log, batch by batch. */
   @Test
-  @Tag("long")
   void theChangeFeedTellsAllOfOne() {
     StorageOptions options =
         new StorageOptions(
@@ -337,7 +336,6 @@ final class LargeTransactionTest {
   }
 
   @Test
-  @Tag("long")
   void allRowsOfATableAreReplacedAndDeletedAtOnce() throws IOException {
     Path database = folder.resolve("db");
     Model model = new Model();

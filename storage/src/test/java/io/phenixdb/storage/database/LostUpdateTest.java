@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Many threads count in one row: every acknowledged step counts. */
+@Tag("long")
 class LostUpdateTest {
   private static final int THREADS = 6;
   private static final int ATTEMPTS = 4_000;
@@ -60,7 +61,6 @@ class LostUpdateTest {
     }
   }
 
-  @Tag("long")
   @ParameterizedTest
   @EnumSource(names = "READ_COMMITTED", mode = EnumSource.Mode.EXCLUDE)
   void noIncrementIsLostAtStricterLevels(IsolationLevel level) throws InterruptedException {

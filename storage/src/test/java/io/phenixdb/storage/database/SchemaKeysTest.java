@@ -45,10 +45,12 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Dropping a schema makes its rows unreadable wherever they were, and leaves all others alone. */
+@Tag("long")
 class SchemaKeysTest {
   private static final TableDefinition TENANT = table(11, "tenant");
   private static final TableDefinition OTHER = table(12, "other");

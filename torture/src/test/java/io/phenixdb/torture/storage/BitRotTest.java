@@ -7,10 +7,12 @@ import io.phenixdb.torture.campaign.Tally;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class BitRotTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -26,6 +26,7 @@ class CrashPointTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
+  @Tag("long")
   void nothingIsLostWhileADatabaseIsEncrypted(long seed, @TempDir Path folder) throws IOException {
     new CrashPointCampaign().run(seed, 12, 100, Engines.newKey(folder), tally);
     assertEquals(List.of(), tally.failures());

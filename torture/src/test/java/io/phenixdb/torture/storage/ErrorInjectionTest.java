@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class ErrorInjectionTest {
   private final Tally tally = new Tally();
 
@@ -20,7 +21,6 @@ class ErrorInjectionTest {
   }
 
   @Test
-  @Tag("long")
   void longerWorkloadsSurviveFaultsAtRandomCalls() {
     for (long seed = 10; seed < 14; seed++) {
       new ErrorInjectionCampaign().run(seed, 12, 15, tally);

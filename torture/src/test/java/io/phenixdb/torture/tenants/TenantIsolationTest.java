@@ -17,6 +17,7 @@ class TenantIsolationTest {
   }
 
   @Test
+  @Tag("long")
   void tenantsThatAreRolesSeeOnlyTheirRows() {
     run(new TenantSchema(true, Form.FUNCTION_WITH_TABLE, "HNSW", true, false, true));
   }

@@ -22,11 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.calcite.avatica.Meta.ConnectionHandle;
 import org.apache.calcite.avatica.Meta.StatementHandle;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A connection that routes behaves as one session, also when nodes fail. */
-@Tag("long")
 class RoutedSessionTest extends RoutingFixture {
   @Test
   void roleSettingsAndSchemaFollowTheStatement() throws SQLException {

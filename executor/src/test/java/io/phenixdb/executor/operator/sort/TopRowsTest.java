@@ -13,9 +13,11 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first rows of many against a sort of all. */
+@Tag("long")
 class TopRowsTest {
   private static final List<DataType> TYPES =
       List.of(DataType.BIGINT, DataType.DOUBLE, DataType.INTEGER);

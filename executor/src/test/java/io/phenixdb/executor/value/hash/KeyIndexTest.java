@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Numbers of keys against those of a map of Java values. */
+@Tag("long")
 class KeyIndexTest {
   private static final List<List<DataType>> KEYS =
       List.of(

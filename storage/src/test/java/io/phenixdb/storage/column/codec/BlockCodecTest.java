@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Blocks and log columns come back bit for bit, and damaged ones are refused. */
+@Tag("long")
 class BlockCodecTest {
   private static final DataType VECTOR = DataType.vector(5, VectorElement.FLOAT32);
   private static final List<DataType> TYPES =

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ class GpuFallbackTest {
   }
 
   @Test
+  @Tag("long")
   void whicheverCallFailsTheAnswersAreTheSame() {
     useInEveryWay(driver.gpu(StandInDriver.EAGER));
     List<String> calls = driver.calls();

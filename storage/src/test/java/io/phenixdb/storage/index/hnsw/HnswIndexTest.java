@@ -13,8 +13,10 @@ import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexConformance;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class HnswIndexTest implements VectorIndexConformance {
 
   /** Without the tree, which would answer most of these searches. */

@@ -11,9 +11,11 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Footers and end marks that a checksum lets through. */
+@Tag("long")
 class SegmentFuzzTest {
   private static int crc(byte[] bytes, int count) {
     CRC32C crc = new CRC32C();

@@ -21,9 +21,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class EncryptedDiskTest {
   private static final int CONTENT = EncryptedLayout.CONTENT_BYTES;
   private static final int[] SIZES = {

@@ -17,10 +17,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks that are taken without the mutex race with locks that are kept in bitmaps. */
+@Tag("long")
 class LockTableRaceTest {
   private static final long TABLE = 1;
   private static final long[] ROWS = LongStream.rangeClosed(1, ManyLocks.FROM + 1).toArray();
