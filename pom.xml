@@ -111,6 +111,8 @@
     <phenix.test.timeout>-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</phenix.test.timeout>
     <!-- Whether a module's tests are long without the tag, and its own JVM flags and compiler options. -->
     <phenix.test.all.long>false</phenix.test.all.long>
+    <!-- Quick tests with the same working directory share JVMs, and so the engine's warm-up. -->
+    <phenix.test.quick.folder>.</phenix.test.quick.folder>
     <phenix.test.module.flags></phenix.test.module.flags>
     <phenix.module.options></phenix.module.options>
     <!--
@@ -120,7 +122,6 @@
     <phenix.test.jit.simple>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</phenix.test.jit.simple>
     <!-- As in the launcher: less inlining halves the work of the optimizing compiler. -->
     <phenix.test.jit.optimizing>-XX:InlineSmallCode=700 -XX:FreqInlineSize=120 -XX:CompileCommand=quiet -XX:CompileCommand=inline,io.phenixdb.storage.kernel.Simd*::*</phenix.test.jit.optimizing>
-    <phenix.test.jit.quick>${phenix.test.jit.simple}</phenix.test.jit.quick>
     <!-- Modules whose long tests compute much, or run the SIMD kernels, choose the optimizing one. -->
     <phenix.test.jit.long>${phenix.test.jit.simple}</phenix.test.jit.long>
     <phenix.test.pages></phenix.test.pages>
@@ -459,7 +460,8 @@
                       test.classpath=${test.classpath}
                       test.options=--release ${maven.compiler.testRelease} ${phenix.module.options}
                       test.all.long=${phenix.test.all.long}
-                      quick.flags=${phenix.test.flags} ${phenix.test.jit.quick}
+                      quick.folder=${phenix.test.quick.folder}
+                      quick.flags=${phenix.test.flags} ${phenix.test.jit.simple}
                       long.flags=${phenix.test.flags} ${phenix.test.jit.long}
                     </echo>
                   </target>

@@ -9,6 +9,9 @@
   <artifactId>phenix-cluster</artifactId>
   <name>PhenixDB on several machines</name>
   <description>Keeps a database on three or five machines with Apache Ratis; beside the embedded database on the class path.</description>
+  <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
+  </properties>
   <dependencies>
     <!-- Whoever uses this has the database already, in one jar or another. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-storage</artifactId><scope>provided</scope></dependency>

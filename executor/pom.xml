@@ -9,6 +9,7 @@
   <artifactId>phenix-executor</artifactId>
   <name>PhenixDB executor</name>
   <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>

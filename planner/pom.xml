@@ -8,6 +8,9 @@
   </parent>
   <artifactId>phenix-planner</artifactId>
   <name>PhenixDB planner</name>
+  <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
+  </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-parser</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-storage</artifactId></dependency>

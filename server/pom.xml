@@ -8,6 +8,9 @@
   </parent>
   <artifactId>phenix-server</artifactId>
   <name>PhenixDB server, console and demo</name>
+  <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
+  </properties>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-executor</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-jdbc-classes</artifactId></dependency>

@@ -9,6 +9,7 @@
   <artifactId>phenix-sql-parser</artifactId>
   <name>PhenixDB SQL parser</name>
   <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
     <codegen.directory>${project.build.directory}/codegen</codegen.directory>
     <codegen.script>${project.basedir}/src/main/codegen/patch-template.xml</codegen.script>
   </properties>

@@ -10,8 +10,8 @@
   <name>PhenixDB storage</name>
   <properties>
     <phenix.module.options>--add-modules=jdk.incubator.vector</phenix.module.options>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
     <!-- The Vector API and the ciphers need the optimizing compiler. -->
-    <phenix.test.jit.quick>${phenix.test.jit.optimizing}</phenix.test.jit.quick>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>

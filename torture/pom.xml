@@ -9,6 +9,7 @@
   <artifactId>phenix-torture</artifactId>
   <name>PhenixDB fault laboratory</name>
   <properties>
+    <phenix.test.quick.folder>../sql-tests</phenix.test.quick.folder>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
   </properties>
   <dependencies>

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -150,6 +151,8 @@ class OwnTierTest {
   }
 
   @Test
+  @Tag("long")
+  @Tag("required")
   void whatIsNoFolderIsRefused() {
     for (String location : List.of("s3://bucket/rows", "https://example.org/rows")) {
       assertEquals(

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Engines that share a log hold the same, whoever leads and whenever each of them checkpoints. */
+@Tag("long")
 class ReplicationTest {
   private static final String TABLES =
       "SELECT schema_name, table_name FROM sys.tables WHERE schema_name = 'main' ORDER BY 2";
@@ -405,7 +406,6 @@ class ReplicationTest {
     assertEqualContents();
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
   void enginesAreEqualAfterAnyHistoryWithMoreSeeds(long seed) throws IOException {

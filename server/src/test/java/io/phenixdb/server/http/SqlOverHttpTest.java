@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,8 @@ class SqlOverHttpTest {
   }
 
   @Test
+  @Tag("long")
+  @Tag("required")
   void aFormThatThereIsNotIsRefused() throws Exception {
     HttpResponse<String> answer =
         post("application/sql", "SELECT 1", "Accept", "application/vnd.apache.arrow.stream");

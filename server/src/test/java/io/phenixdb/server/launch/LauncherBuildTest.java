@@ -14,12 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The launcher in a checkout, with scripts in the place of Maven and the JDK that note their calls.
  */
+@Tag("long")
+@Tag("required")
 class LauncherBuildTest {
   private static final String MAVEN =
       """

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deadlocks, savepoints and monitoring, for all kinds of locks. */
 @Timeout(120)
+@Tag("long")
+@Tag("required")
 class LocksTest {
   private final Clients clients = new Clients();
   private final Client a = clients.connect();

@@ -12,10 +12,12 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** DatabaseMetaData of a schema with keys, indexes and grants. */
+@Tag("long")
 class MetadataTest extends BothUrls {
   @Override
   List<String> schema() {

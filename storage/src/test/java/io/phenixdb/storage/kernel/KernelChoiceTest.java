@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a process gets that was not started with the module of the Vector API. */
+@Tag("long")
+@Tag("required")
 class KernelChoiceTest {
 
   /** Runs in a process of its own, without {@code --add-modules}. */

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Random;
 import java.util.function.ToDoubleBiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The SIMD kernels against the scalar ones, over random lengths, offsets and values. */
+@Tag("long")
+@Tag("required")
 class VectorKernelsTest {
   private static final int CASES = 10_000;
   private static final double TOLERANCE = 1e-6;

@@ -7,7 +7,8 @@ import java.util.List;
  * A Maven module with Java sources.
  *
  * @param name its folder relative to the checkout, such as {@code integrations/jooq}
- * @param folder the working directory of its tests
+ * @param folder the working directory of its long tests
+ * @param quickFolder the working directory of its quick tests
  * @param quickFlags JVM flags of its quick tests
  * @param longFlags JVM flags of its long tests
  * @param allTestsLong whether its tests are long without being tagged
@@ -15,6 +16,7 @@ import java.util.List;
 public record Module(
     String name,
     Path folder,
+    Path quickFolder,
     SourceSet main,
     SourceSet test,
     List<String> quickFlags,

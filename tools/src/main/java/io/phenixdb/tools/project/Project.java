@@ -96,8 +96,16 @@ public record Project(Path root, List<Module> modules) {
               paths("test.classpath"),
               words("test.options"));
       boolean allLong = Boolean.parseBoolean(value("test.all.long"));
+      Path quickFolder = folder.resolve(value("quick.folder")).normalize();
       return new Module(
-          name, folder, main, test, words("quick.flags"), words("long.flags"), allLong);
+          name,
+          folder,
+          quickFolder,
+          main,
+          test,
+          words("quick.flags"),
+          words("long.flags"),
+          allLong);
     }
 
     private String value(String key) {

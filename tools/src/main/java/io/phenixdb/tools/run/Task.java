@@ -2,6 +2,7 @@ package io.phenixdb.tools.run;
 
 import io.phenixdb.tools.project.Module;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,13 +45,16 @@ public record Task(Module module, String className, Suite suite, String methods)
     return module.name() + "\t" + className + "\t" + suite.label();
   }
 
-  /** Tasks with equal flags and module can share a JVM. */
+  Path workingDirectory() {
+    return suite == Suite.QUICK ? module.quickFolder() : module.folder();
+  }
+
   List<String> flags() {
     return suite == Suite.QUICK ? module.quickFlags() : module.longFlags();
   }
 
   boolean sharesJvmWith(Task other) {
-    return module.name().equals(other.module.name()) && flags().equals(other.flags());
+    return workingDirectory().equals(other.workingDirectory()) && flags().equals(other.flags());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.tools.run;
 
+import io.phenixdb.tools.project.SourceSet;
 import io.phenixdb.tools.worker.Event;
 import io.phenixdb.tools.worker.Request;
 import io.phenixdb.tools.worker.Worker;
@@ -18,8 +19,9 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** A {@link Worker} process in the folder of a module. Confined to one thread, which closes it. */
+/** A {@link Worker} process. Confined to one thread, which closes it. */
 final class TestJvm implements AutoCloseable {
   /** JUnit interrupts a test that hangs. This limit ends one that ignores the interrupt. */
   private static final long TASK_LIMIT_MINUTES = 40;
@@ -33,10 +35,17 @@ final class TestJvm implements AutoCloseable {
   private final boolean limited;
   private final Thread killOnExit = new Thread(this::kill);
 
-  /** Starts a JVM that can run a task, with further flags. */
-  TestJvm(Task first, List<String> flags) throws IOException {
+  /** Starts a JVM, with further flags, for a task and all others of the run that can share it. */
+  TestJvm(Task first, List<Task> run, List<String> flags) throws IOException {
     StringJoiner classPath = new StringJoiner(File.pathSeparator);
-    first.module().test().classPath().forEach(entry -> classPath.add(entry.toString()));
+    List<SourceSet> tests =
+        run.stream().filter(first::sharesJvmWith).map(task -> task.module().test()).toList();
+    // Test classes come first, so that their service providers precede those of the product.
+    Stream.concat(
+            tests.stream().map(SourceSet::output),
+            tests.stream().flatMap(set -> set.classPath().stream()))
+        .distinct()
+        .forEach(entry -> classPath.add(entry.toString()));
     classPath.add(workerClasses().toString());
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -47,7 +56,7 @@ final class TestJvm implements AutoCloseable {
     this.limited = !flags.contains("-Djunit.jupiter.execution.timeout.mode=disabled");
     this.process =
         new ProcessBuilder(command)
-            .directory(first.module().folder().toFile())
+            .directory(first.workingDirectory().toFile())
             .redirectErrorStream(true)
             .start();
     this.output = process.inputReader(StandardCharsets.UTF_8);

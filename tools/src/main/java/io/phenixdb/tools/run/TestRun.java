@@ -33,7 +33,7 @@ public record TestRun(Project project, TestTimes times, RunOptions options, Prin
     Schedule schedule = new Schedule(tasks, times::seconds);
     Callable<Void> worker =
         () -> {
-          work(schedule, flags, report);
+          work(tasks, schedule, flags, report);
           return null;
         };
     try (ExecutorService threads = Executors.newFixedThreadPool(options.workers())) {
@@ -50,11 +50,11 @@ public record TestRun(Project project, TestTimes times, RunOptions options, Prin
     return report.finish();
   }
 
-  private void work(Schedule schedule, List<String> flags, Report report)
+  private void work(List<Task> tasks, Schedule schedule, List<String> flags, Report report)
       throws IOException, InterruptedException {
     Optional<Task> next = schedule.next(null);
     while (next.isPresent()) {
-      try (TestJvm jvm = new TestJvm(next.get(), flags)) {
+      try (TestJvm jvm = new TestJvm(next.get(), tasks, flags)) {
         do {
           Task task = next.get();
           Path coverage = fileOf(task, ".exec");

@@ -12,10 +12,21 @@ final class Modules {
   private Modules() {}
 
   static Module in(Path root, String name, boolean allTestsLong) {
+    return in(root, name, name, allTestsLong);
+  }
+
+  static Module in(Path root, String name, String quickFolder, boolean allTestsLong) {
     Path folder = root.resolve(name);
     List<String> flags = List.of("-XX:TieredStopAtLevel=1");
     return new Module(
-        name, folder, set(folder, "main"), set(folder, "test"), flags, flags, allTestsLong);
+        name,
+        folder,
+        root.resolve(quickFolder),
+        set(folder, "main"),
+        set(folder, "test"),
+        flags,
+        flags,
+        allTestsLong);
   }
 
   private static SourceSet set(Path folder, String name) {

@@ -1,9 +1,11 @@
 package io.phenixdb.tools.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.tools.project.Module;
 import io.phenixdb.tools.worker.Event;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,6 +53,17 @@ class SchedulingTest {
       assertEquals(tasks.size(), run.size());
       assertEquals(Set.copyOf(tasks), Set.copyOf(run));
     }
+  }
+
+  @Test
+  void onlyQuickTestsShareAJvmWithAnotherModule() {
+    Module guest = Modules.in(root, "guest", "host", false);
+    Task quick = new Task(guest, "T", Suite.QUICK, ".*");
+    assertTrue(quick.sharesJvmWith(task("host", "T", Suite.QUICK)));
+    assertFalse(quick.sharesJvmWith(task("other", "T", Suite.QUICK)));
+    assertFalse(
+        new Task(guest, "T", Suite.ROTATING, ".*")
+            .sharesJvmWith(task("host", "T", Suite.ROTATING)));
   }
 
   @Test

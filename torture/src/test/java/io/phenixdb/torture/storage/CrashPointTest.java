@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class CrashPointTest {
   private final Tally tally = new Tally();
 
@@ -26,13 +27,11 @@ class CrashPointTest {
 
   @ParameterizedTest
   @ValueSource(longs = 1)
-  @Tag("long")
   void nothingIsLostWhileADatabaseIsEncrypted(long seed, @TempDir Path folder) throws IOException {
     new CrashPointCampaign().run(seed, 12, 100, Engines.newKey(folder), tally);
     assertEquals(List.of(), tally.failures());
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 5})
   void nothingIsLostWhileADatabaseIsEncryptedWithMoreSeeds(long seed, @TempDir Path folder)
@@ -42,7 +41,6 @@ class CrashPointTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 4})
-  @Tag("long")
   void nothingIsLostAtRandomCutsOfLongerWorkloads(long seed) {
     new CrashPointCampaign().run(seed, 20, 20, "", tally);
     assertEquals(List.of(), tally.failures());

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class TenantIsolationTest {
   @Test
   void tenantsThatDifferByASettingSeeOnlyTheirRows() {
@@ -17,13 +18,11 @@ class TenantIsolationTest {
   }
 
   @Test
-  @Tag("long")
   void tenantsThatAreRolesSeeOnlyTheirRows() {
     run(new TenantSchema(true, Form.FUNCTION_WITH_TABLE, "HNSW", true, false, true));
   }
 
   @Test
-  @Tag("long")
   void tenantsSeeOnlyTheirRowsThroughFlightSqlAndGraphQl() throws Exception {
     TenantSchema schema = new TenantSchema(false, Form.FUNCTION, "RPI", true, true, false);
     Tally tally = new Tally();
@@ -36,7 +35,6 @@ class TenantIsolationTest {
   }
 
   @Test
-  @Tag("long")
   void tenantsSeeOnlyTheirRowsThroughTokens() {
     run(
         new TenantIsolationCampaign(true),

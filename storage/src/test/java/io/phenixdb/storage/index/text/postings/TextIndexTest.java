@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever an index answers, scoring each text answers, too. */
+@Tag("long")
 class TextIndexTest {
   private static final TextAnalyzer ENGLISH = TextLanguage.ENGLISH.analyzer();
 
@@ -176,7 +177,6 @@ class TextIndexTest {
     compareSome(random);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @ValueSource(longs = {2, 3, 4})
   void searchesFindWhatALookAtEachTextFindsWithMoreSeeds(long seed) {
