@@ -10,10 +10,10 @@
   <artifactId>phenix-api-check</artifactId>
   <name>PhenixDB public API check</name>
   <description>Compares the public API with the signatures of the releases; not shipped.</description>
-  <!-- The test reads these modules' class files; naming them has them built first. -->
   <properties>
     <phenix.test.all.long>true</phenix.test.all.long>
   </properties>
+  <!-- The test reads these modules' class files; naming them has them built first. -->
   <dependencies>
     <dependency>
       <groupId>io.phenixdb</groupId><artifactId>phenix-executor</artifactId><version>${project.version}</version><scope>test</scope>
