@@ -51,7 +51,8 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.planner.statement.dml.ModificationPlanner;
 import io.phenixdb.planner.statement.dml.ReferentialUpdatePlanner;
-import io.phenixdb.planner.statement.query.GraphSupport;
+import io.phenixdb.planner.statement.query.PlannerServices;
+import io.phenixdb.planner.statement.query.QuerySubstitute;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
@@ -107,8 +108,7 @@ public final class CalcitePlanner implements StatementPlanner {
   private final Cache<String, Map<Integer, ParameterUse>> uses =
       Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
   private final CommandPlanner commands = new CommandPlanner();
-  private final GraphSupport graphs;
-  private final ConstantEvaluation constants;
+  private final PlannerServices services;
 
   /**
    * A planner with an empty cache.
@@ -117,8 +117,13 @@ public final class CalcitePlanner implements StatementPlanner {
    * @param constants computes constant expressions
    */
   public CalcitePlanner(FileTables files, ConstantEvaluation constants) {
-    this.constants = constants;
-    this.graphs = new PropertyGraphSupport(files);
+    this(files, constants, null);
+  }
+
+  /** A planner that hands bound queries to a substitute for the optimizer, unless that is null. */
+  public CalcitePlanner(
+      FileTables files, ConstantEvaluation constants, @Nullable QuerySubstitute substitute) {
+    this.services = new PlannerServices(new PropertyGraphSupport(files), constants, substitute);
   }
 
   /** What a plan depends on; {@code statement} is a text with its casts, or a template. */
@@ -333,7 +338,7 @@ public final class CalcitePlanner implements StatementPlanner {
   @Override
   public ReferentialUpdate plan(RowRules.Change change, PlanningContext context) {
     try {
-      return ReferentialUpdatePlanner.plan(change, new StatementScope(context, graphs, constants));
+      return ReferentialUpdatePlanner.plan(change, new StatementScope(context, services));
     } catch (RuntimeException e) {
       throw PlanningErrors.translate(e);
     }
@@ -354,7 +359,7 @@ public final class CalcitePlanner implements StatementPlanner {
   @Override
   public DeclaredType declaredType(String text, PlanningContext context) {
     try {
-      return new RoutineTypes(context, new StatementScope(context, graphs, constants)).of(text);
+      return new RoutineTypes(context, new StatementScope(context, services)).of(text);
     } catch (RuntimeException e) {
       throw PlanningErrors.translate(e);
     }
@@ -378,7 +383,7 @@ public final class CalcitePlanner implements StatementPlanner {
 
   private <T> T defining(PlanningContext context, Function<DdlScope, T> work) {
     Supplier<T> planning =
-        () -> work.apply(DdlScope.of(context, new StatementScope(context, graphs, constants)));
+        () -> work.apply(DdlScope.of(context, new StatementScope(context, services)));
     try {
       return PlanningLimits.ofAnyDepth(planning);
     } catch (RuntimeException | StackOverflowError | AssertionError e) {
@@ -472,7 +477,7 @@ public final class CalcitePlanner implements StatementPlanner {
     boolean defines =
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);
     StatementScope scope =
-        new StatementScope(defines ? context.withoutForeignSources() : context, graphs, constants);
+        new StatementScope(defines ? context.withoutForeignSources() : context, services);
     tables.forEach(
         (name, row) -> scope.addNamed(scope.reading(Trees.withItem(name), name, row.columns())));
     PlannedStatement planned = ModificationPlanner.plan(statement, scope);
@@ -483,11 +488,11 @@ public final class CalcitePlanner implements StatementPlanner {
               : statement;
       planned = commands.plan(command, scope.context(), scope);
     }
-    return FragmentPlanner.plan(
+    PlannedStatement local =
         planned == null
             ? scope.query(statement)
-            : StatementAuthorization.authorize(planned, context, scope::isAuthorized),
-        context);
+            : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
+    return services.substitute() == null ? FragmentPlanner.plan(local, context) : local;
   }
 
   private static boolean stillFits(Map<Long, Integer> magnitudes, PlanningContext context) {

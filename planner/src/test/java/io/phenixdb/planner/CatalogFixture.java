@@ -12,6 +12,7 @@ import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.graph.GraphTableRewriter;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
+import io.phenixdb.planner.statement.query.PlannerServices;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
@@ -79,7 +80,9 @@ public final class CatalogFixture {
 
   public StatementScope scope() {
     return new StatementScope(
-        context(), new PropertyGraphSupport(FileTables.NONE), ConstantEvaluation.NONE);
+        context(),
+        new PlannerServices(
+            new PropertyGraphSupport(FileTables.NONE), ConstantEvaluation.NONE, null));
   }
 
   /** Plans a statement. */

@@ -4,6 +4,7 @@ import io.phenixdb.executor.command.routine.RoutineCache;
 import io.phenixdb.executor.command.routine.RoutineRunner;
 import io.phenixdb.executor.expression.lock.SessionLocks;
 import io.phenixdb.executor.expression.notification.Inbox;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
@@ -14,6 +15,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.transaction.TransactionMachine;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -21,6 +23,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -200,6 +203,14 @@ public final class EmbeddedSession implements TransactionalSession {
         throw translated;
       }
     });
+  }
+
+  /**
+   * Runs a function in the place of a query, with the catalog, settings and snapshot that the query
+   * would have. The reference evaluator of the tests reads the database in this way.
+   */
+  public <T> T inspect(BiFunction<PlanningContext, ExecutionContext, T> inspection) {
+    return gate.locked(() -> executor.inspect(inspection));
   }
 
   @Override

@@ -17,6 +17,9 @@ import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.cache.parameter.ParameterCasts;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.type.DataType;
@@ -28,6 +31,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -254,6 +258,32 @@ final class StatementExecutor {
   /** Routines may defer triggers, and a session's state must be confirmed before a commit. */
   private boolean isLastBeforeCommit(RunningStatement statement, ModificationBody body) {
     return statement.unit().commits() && !body.routines() && !session.gate().leader().hasState();
+  }
+
+  /** See {@link EmbeddedSession#inspect}. */
+  <T> T inspect(BiFunction<PlanningContext, ExecutionContext, T> inspection) {
+    String schema = session.environment().schema();
+    PreparedPlan query =
+        preparer.prepare(
+            "SELECT 1",
+            GeneratedKeys.NONE,
+            ParameterCasts.NONE,
+            session.environment().catalog(),
+            schema,
+            transactions.open());
+    Cancellation cancellation = session.resources().limits().newCancellation(0);
+    try (WriterTurns.Turn turn = services.writerTurns().begin(false)) {
+      RunningStatement statement = start(query, cancellation, turn);
+      try {
+        ExecutionContext context = statement.context(query.newParameters(), null);
+        context.keepToThread();
+        T result = inspection.apply(preparer.context(schema, context.transaction()), context);
+        statement.succeeded();
+        return result;
+      } catch (RuntimeException | Error failure) {
+        throw statement.failed(failure);
+      }
+    }
   }
 
   /** What a caller grants a statement: rows and time, 0 for no limit. */

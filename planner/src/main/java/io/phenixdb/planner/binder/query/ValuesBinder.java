@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.logical.rel.ExpressionRows;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;

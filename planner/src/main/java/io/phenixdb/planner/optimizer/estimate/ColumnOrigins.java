@@ -1,7 +1,7 @@
 package io.phenixdb.planner.optimizer.estimate;
 
+import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
-import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;

@@ -3,7 +3,7 @@ package io.phenixdb.planner.optimizer.fact;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.WindowOperator;
-import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.statement.query;
 
-import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.security.policy.SecuredScan;

@@ -15,19 +15,12 @@ import io.phenixdb.planner.binder.value.ParameterTypes;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.logical.collation.CollationRewriter;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
-import io.phenixdb.planner.lowering.RelLowering;
-import io.phenixdb.planner.lowering.topn.TopNPlanner;
-import io.phenixdb.planner.optimizer.adapter.jdbc.Pushdown;
-import io.phenixdb.planner.optimizer.adapter.rpi.KeptVectors;
-import io.phenixdb.planner.optimizer.rule.LazySubqueries;
-import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
-import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
 import io.phenixdb.planner.plan.command.PlannedStatement;
-import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -61,12 +54,10 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -79,8 +70,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans the queries and expressions of one statement. Confined to one thread. */
 public final class StatementScope implements QueryPlanning {
   private final PlanningContext context;
-  private final GraphSupport graphs;
-  private final ConstantEvaluation constants;
+  private final PlannerServices services;
   private final ActingUser user;
   private final RelOptCluster cluster;
   private final CatalogRelations relations;
@@ -98,18 +88,17 @@ public final class StatementScope implements QueryPlanning {
 
   /** A scope for one statement. */
   @SuppressWarnings("NullAway") // the parts keep the scope and call it later
-  public StatementScope(
-      PlanningContext context, GraphSupport graphs, ConstantEvaluation constants) {
+  public StatementScope(PlanningContext context, PlannerServices services) {
     this.context = context;
-    this.graphs = graphs;
-    this.constants = constants;
+    this.services = services;
     ExpressionBuilder builder = new ExpressionBuilder(new PhenixTypeFactory());
     this.cluster = Clusters.of(builder);
     this.collations = new CollationRewriter(builder);
     this.user = new ActingUser(context, query -> bind(query).rel());
-    this.relations = new CatalogRelations(cluster, user, this::bindPrepared, graphs, this);
+    this.relations =
+        new CatalogRelations(cluster, user, this::bindPrepared, services.graphs(), this);
     this.coercion =
-        new Coercion(new Expressions(builder, constants), parameterTypes, user::context);
+        new Coercion(new Expressions(builder, services.constants()), parameterTypes, user::context);
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
   }
 
@@ -353,7 +342,7 @@ public final class StatementScope implements QueryPlanning {
 
   private ResolvedNames resolvedNames(SqlNode query, boolean inlinesFunctions) {
     ResolvedNames names = new ResolvedNames();
-    StatementScope scope = new StatementScope(user.context().recordingTo(names), graphs, constants);
+    StatementScope scope = new StatementScope(user.context().recordingTo(names), services);
     scope.coercion.recordTo(names);
     scope.binder.expressions().userFunctions().setInlining(inlinesFunctions);
     scope
@@ -365,7 +354,7 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public QueryPlanning in(PlanningContext other) {
-    return new StatementScope(other, graphs, constants);
+    return new StatementScope(other, services);
   }
 
   private PhysicalPlan plan(Map<String, RelNode> before, RelNode rel) {
@@ -387,50 +376,12 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private PhysicalPlan plan(RelNode rel) {
-    return plan(rel, new SubqueryParameters());
+    return pipeline().plan(rel);
   }
 
-  private PhysicalPlan plan(RelNode rel, SubqueryParameters subqueries) {
-    return lowering(subqueries)
-        .plan(
-            withKeptVectors(
-                subqueries.extract(LazySubqueries.rewritten(rel, subqueries)), subqueries));
-  }
-
-  private PhysicalPlan optimized(RelNode rel, RelLowering lowering) {
-    QueryOptimizer optimizer =
-        new QueryOptimizer(
-            lowering,
-            graphs.rules(context),
-            plan ->
-                context.catalog().servers().isEmpty() ? plan : new Pushdown(lowering).apply(plan));
-    return new TopNPlanner(optimizer, lowering).plan(optimizer.normalize(rel));
-  }
-
-  private RelNode withKeptVectors(RelNode rel, SubqueryParameters subqueries) {
-    return context.catalog().hasVectorExpressions()
-        ? new KeptVectors(lowering(subqueries)).rewrite(rel)
-        : rel;
-  }
-
-  private RelLowering lowering(SubqueryParameters subqueries) {
-    return new RelLowering(
-        context,
-        cluster.getRexBuilder(),
-        binder.accuracyPercent(),
-        index ->
-            SubqueryParameters.isSubquery(index)
-                ? subqueries.lowered(index, each -> subquery(each, subqueries))
-                : null,
-        this::generated,
-        this::optimized);
-  }
-
-  private Expression subquery(RexSubQuery subquery, SubqueryParameters subqueries) {
-    return subquery.getKind() == SqlKind.EXISTS
-        ? new Expression.ExistsSubquery(plan(TopNPlanner.firstRow(subquery.rel), subqueries))
-        : new Expression.ScalarSubquery(
-            plan(subquery.rel, subqueries), TypeMapping.dataType(subquery.getType()));
+  private QueryPipeline pipeline() {
+    return new QueryPipeline(
+        context, services, cluster.getRexBuilder(), binder::accuracyPercent, this::generated);
   }
 
   @Override
@@ -453,7 +404,7 @@ public final class StatementScope implements QueryPlanning {
       return scalarsOf(List.of(expression), source(table, alias), table);
     }
 
-    StatementScope scope = new StatementScope(user.context().withTable(table), graphs, constants);
+    StatementScope scope = new StatementScope(user.context().withTable(table), services);
     try {
       return scope.scalarsOf(List.of(expression), source(table, alias), table);
     } finally {
@@ -508,18 +459,18 @@ public final class StatementScope implements QueryPlanning {
         query instanceof SqlWith with
             ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))
             : binder.scalars((SqlSelect) query, Scope.root());
-    SubqueryParameters subqueries = new SubqueryParameters();
+    QueryPipeline pipeline = pipeline();
     List<RexNode> values =
         new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
     RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
     RelNode rewritten = collated(shown);
-    for (RelNode rel = subqueries.extract(rewritten);
+    for (RelNode rel = pipeline.withSubqueryParameters(rewritten);
         rel instanceof Project project;
         rel = project.getInput()) {
       values = RelOptUtil.pushPastProject(values, project);
     }
     List<Expression> expressions = new ArrayList<>();
-    RelLowering lowering = lowering(subqueries);
+    PlanLowering lowering = pipeline.lowering();
     for (RexNode value : values) {
       boolean correlated = RexUtil.SubQueryFinder.find(value) != null;
       UserFunctions functions = binder.expressions().userFunctions();

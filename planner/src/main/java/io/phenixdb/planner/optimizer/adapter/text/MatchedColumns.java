@@ -2,7 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.convention.Rewrites;
-import io.phenixdb.planner.optimizer.adapter.segment.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.optimizer.adapter.segment;
+package io.phenixdb.planner.logical.rel;
 
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.binder.query;
+package io.phenixdb.planner.logical.rel;
 
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
@@ -13,13 +13,18 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 
 /** VALUES whose expressions read no columns but are not all literals. Immutable. */
-final class ExpressionRows extends AbstractRelNode implements PhenixRel {
+public final class ExpressionRows extends AbstractRelNode implements PhenixRel {
   private final List<List<RexNode>> rows;
 
-  ExpressionRows(RelOptCluster cluster, RelDataType rowType, List<List<RexNode>> rows) {
+  /** Rows whose expressions have the types of the fields. */
+  public ExpressionRows(RelOptCluster cluster, RelDataType rowType, List<List<RexNode>> rows) {
     super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.rows = List.copyOf(rows);
+  }
+
+  public List<List<RexNode>> rows() {
+    return rows;
   }
 
   @Override
