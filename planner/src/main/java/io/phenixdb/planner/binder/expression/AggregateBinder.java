@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.binder.value.Rows;
@@ -302,15 +303,41 @@ final class AggregateBinder {
       RexNode amount = binder.coercion().convert(arguments.getFirst(), DataType.NUMERIC);
       return binder.coercion().convert(plain("SUM", List.of(amount)), DataType.MONEY);
     }
-    RexNode sum = plain("SUM", arguments);
+    if (sumOfChoice() instanceof RexNode fast) {
+      return fast;
+    }
+    RexNode sum = plain("SUM", durations());
     return binder.coercion().dialect().isPostgres()
             && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL
         ? binder.coercion().convert(sum, DataType.REAL)
         : sum;
   }
 
+  /** See {@link FixedScales#sum}. The argument of a window may have to match a key of GROUP BY. */
+  private @Nullable RexNode sumOfChoice() {
+    return arguments.size() == 1 && overWindow == null && !syntax.isDistinct()
+        ? new FixedScales(binder.coercion())
+            .sum(arguments.getFirst(), (name, value) -> plain(name, List.of(value)))
+        : null;
+  }
+
+  /** In PostgreSQL the hours of a sum do not carry into days, which only INTERVAL can show. */
+  private RexNode duration(RexNode value) {
+    return binder.coercion().dialect().isPostgres() && Casts.isInterval(Expressions.typeOf(value))
+        ? binder.coercion().convert(value, DataType.INTERVAL)
+        : value;
+  }
+
+  private List<RexNode> durations() {
+    return arguments.stream().map(this::duration).toList();
+  }
+
   /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */
   private RexNode average() {
+    if (sumOfChoice() instanceof RexNode sum) {
+      RexNode terms = new FixedScales(binder.coercion()).ofAnyScale(arguments.getFirst());
+      return binder.call("/", syntax.call(), sum, count(guarded(List.of(terms)), false, filter));
+    }
     DataType type =
         arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
     boolean exact =
@@ -319,7 +346,7 @@ final class AggregateBinder {
     if (!exact
         || !binder.coercion().dialect().isPostgres()
         || !RexUtil.isDeterministic(arguments.getFirst())) {
-      return plain("AVG", arguments);
+      return plain("AVG", durations());
     }
     return binder.call(
         "/",
@@ -439,7 +466,7 @@ final class AggregateBinder {
 
   private RexNode percentile(RexNode fraction) {
     OverloadResolver.Resolved<AggregateFunction> resolved =
-        resolve(syntax.name(), List.of(fraction, order.getFirst().value()));
+        resolve(syntax.name(), List.of(fraction, duration(order.getFirst().value())));
     if (RexLiteral.isNullLiteral(fraction)) {
       return make.builder().makeNullLiteral(resolved.type());
     }

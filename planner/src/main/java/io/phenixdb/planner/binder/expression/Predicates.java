@@ -6,6 +6,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
@@ -113,7 +114,15 @@ final class Predicates {
   private List<RexNode> values(SqlNode node, Scope scope) {
     return node.getKind() == SqlKind.ROW
         ? binder.fields((SqlCall) node, scope)
-        : List.of(binder.bind(node, scope));
+        : List.of(compared(node, scope));
+  }
+
+  /** A value whose scale cannot show. Above GROUP BY it may have to match a key as it is. */
+  private RexNode compared(SqlNode node, Scope scope) {
+    RexNode value = binder.bind(node, scope);
+    return scope.clause().followsGrouping()
+        ? value
+        : new FixedScales(binder.coercion()).ofAnyScale(value);
   }
 
   /** One side of a comparison. Beside a row constructor a subquery may have several columns. */
@@ -177,7 +186,7 @@ final class Predicates {
         && !(list.getFirst() instanceof SqlNumericLiteral)) {
       RexNode value =
           call.operand(0).getKind() == SqlKind.ROW ? binder.rows().row(left) : left.getFirst();
-      return inArray(value, comparison, all, binder.bind(list.getFirst(), scope), call);
+      return inArray(value, comparison, all, compared(list.getFirst(), scope), call);
     }
     if (left.size() == 1
         && list.size() > 1

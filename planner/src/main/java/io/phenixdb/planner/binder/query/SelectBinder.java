@@ -13,6 +13,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.search.HybridRanks;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -30,6 +31,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -140,6 +142,7 @@ final class SelectBinder {
     rows = algebra.filter(algebra.extend(rows, windows), qualify);
     if (distinctOn.isEmpty()) {
       rows = withElements(rows, arrays);
+      order = select.isDistinct() ? order : order.stream().map(this::ofAnyScale).toList();
     } else if (readsAny(distinctOn, order, arrays)
         || (order.isEmpty() && binder.coercion().dialect().isPostgres())) {
       rows = firstOfEach(withElements(rows, arrays), distinctOn, order);
@@ -147,6 +150,13 @@ final class SelectBinder {
       rows = withElements(firstOfEach(rows, distinctOn, order), arrays);
     }
     return projected(rows, values, order, outputs(list, staysOpen), orderList);
+  }
+
+  /** A volatile key must stay the item that it repeats. */
+  private OrderKey ofAnyScale(OrderKey key) {
+    return RexUtil.isDeterministic(key.value()) && RexUtil.SubQueryFinder.find(key.value()) == null
+        ? key.with(new FixedScales(binder.coercion()).ofAnyScale(key.value()))
+        : key;
   }
 
   private RexNode condition(@Nullable SqlNode condition, Scope scope, String clause) {

@@ -59,7 +59,7 @@ public enum Clause {
   }
 
   /** Whether expressions here are computed for groups if the query has any. */
-  boolean followsGrouping() {
+  public boolean followsGrouping() {
     return aggregates;
   }
 

@@ -221,6 +221,12 @@ final class Arithmetic {
     if (Casts.isMoment(first) && second.kind() == TypeKind.TIME) {
       return shifted(left, sinceMidnight(right), false);
     }
+    if (first.kind() == TypeKind.TIME
+        && second.kind() == TypeKind.TIME
+        && coercion.keepsOwnForms()) {
+      // Only INTERVAL keeps 24 hours apart from a day.
+      return null;
+    }
     if (isDatetime(first)
         && isDatetime(second)
         && WiderTypes.of(first, second) instanceof DataType common) {

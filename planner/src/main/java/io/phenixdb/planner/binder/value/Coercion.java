@@ -43,6 +43,7 @@ public final class Coercion {
   private final ParameterTypes parameters;
   private final Supplier<PlanningContext> context;
   private @Nullable ResolvedNames recorder;
+  private boolean commonForms;
 
   /**
    * Conversions that record the types of parameters.
@@ -65,6 +66,16 @@ public final class Coercion {
   /** See {@link PlanningContext#followsDateStyle}. */
   boolean followsDateStyle() {
     return context.get().followsDateStyle();
+  }
+
+  /** See {@link PlanningContext#keepsOwnForms}. */
+  public boolean keepsOwnForms() {
+    return !commonForms && context.get().keepsOwnForms();
+  }
+
+  /** Binds as in the definitions of a table from now on, for one that is about to be stored. */
+  public void useCommonForms() {
+    commonForms = true;
   }
 
   /** Makes the expressions. */

@@ -113,7 +113,7 @@ public final class CommonTypes {
 
   private RelDataType require(
       @Nullable RelDataType left, RelDataType right, String construct, SqlNode place) {
-    RelDataType common = left == null ? right : of(left, right);
+    RelDataType common = left == null ? right : holding(left, right);
     if (common != null) {
       return common;
     }
@@ -130,6 +130,19 @@ public final class CommonTypes {
           construct + " types " + first + " and " + second + " cannot be matched");
     }
     return make.type(DataType.VARCHAR, false);
+  }
+
+  /** The type in which the values of two types are shown together, or null. */
+  @Nullable RelDataType holding(RelDataType left, RelDataType right) {
+    RelDataType common = of(left, right);
+    if (common == null || !coercion.keepsOwnForms()) {
+      return common;
+    }
+    DataType own = WiderTypes.keepingForms(TypeMapping.dataType(left), TypeMapping.dataType(right));
+    return own == null
+            || own.equals(WiderTypes.of(TypeMapping.dataType(left), TypeMapping.dataType(right)))
+        ? common
+        : make.type(own, false);
   }
 
   /** The type that both convert to implicitly, or null. */

@@ -199,7 +199,7 @@ public final class Comparisons {
   }
 
   /** Whether no DECIMAL holds all values of two exact types. */
-  private static boolean exceedsDecimal(DataType left, DataType right) {
+  static boolean exceedsDecimal(DataType left, DataType right) {
     DataType first = WiderTypes.asDecimal(left);
     DataType second = WiderTypes.asDecimal(right);
     return first.kind() == TypeKind.DECIMAL

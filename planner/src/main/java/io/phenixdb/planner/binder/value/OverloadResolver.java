@@ -4,6 +4,7 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.parser.vector.VectorLiterals;
 import io.phenixdb.planner.catalog.builtin.Parameters;
+import io.phenixdb.planner.catalog.builtin.ResultType;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.type.CastContext;
@@ -86,7 +87,7 @@ public final class OverloadResolver {
     }
     List<RelDataType> wanted = new ArrayList<>();
     List<RexNode> converted = new ArrayList<>();
-    RelDataType element = element(best.parameters(), arguments, true);
+    RelDataType element = element(best, arguments, true);
     for (int i = 0; i < arguments.size(); i++) {
       DataType parameter = parameter(best, i);
       RexNode argument =
@@ -160,7 +161,7 @@ public final class OverloadResolver {
   }
 
   private @Nullable Cost cost(Overload<?> overload, List<RexNode> arguments) {
-    RelDataType element = element(overload.parameters(), arguments, false);
+    RelDataType element = element(overload, arguments, false);
     Cost total = Cost.EXACT;
     for (int i = 0; i < arguments.size(); i++) {
       DataType parameter = parameter(overload, i);
@@ -249,7 +250,8 @@ public final class OverloadResolver {
    * @param read whether string literals are read, so that their digits count too
    */
   private @Nullable RelDataType element(
-      Parameters parameters, List<RexNode> arguments, boolean read) {
+      Overload<?> overload, List<RexNode> arguments, boolean read) {
+    Parameters parameters = overload.parameters();
     RelDataType common = null;
     List<RexNode> strings = new ArrayList<>();
     boolean anyUntyped = false;
@@ -260,7 +262,7 @@ public final class OverloadResolver {
         RelDataType known = CommonTypes.known(arguments.get(i));
         RelDataType type = known != null && array ? known.getComponentType() : known;
         if (type != null
-            && (common = common == null ? type : commonTypes.of(common, type)) == null) {
+            && (common = common == null ? type : common(overload, common, type)) == null) {
           return null;
         }
         if (read
@@ -278,13 +280,20 @@ public final class OverloadResolver {
           string != null
               ? coercion.like(string, common).getType()
               : SqlTypeUtil.isDecimal(common) ? make.type(DataType.NUMERIC, false) : common;
-      common = Objects.requireNonNullElse(commonTypes.of(common, own), common);
+      common = Objects.requireNonNullElse(common(overload, common, own), common);
     }
     // A literal or a parameter may be longer than the CHAR beside it.
     boolean padded = TypeMapping.dataType(common).kind() == TypeKind.CHAR && !anyUntyped;
     return SqlTypeUtil.isCharacter(common) && Casts.isText(TypeMapping.dataType(common)) && !padded
         ? make.type(DataType.VARCHAR, false)
         : common;
+  }
+
+  /** A function with a fixed result type only compares its elements. */
+  private @Nullable RelDataType common(Overload<?> overload, RelDataType left, RelDataType right) {
+    return overload.result() instanceof ResultType.Fixed
+        ? commonTypes.of(left, right)
+        : commonTypes.holding(left, right);
   }
 
   /** An argument for ELEMENT or ELEMENTS, without the blanks that do not count beside a CHAR. */

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.catalog.context;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -233,6 +235,28 @@ public record PlanningContext(
     }
     return !(resolution.binding() instanceof Binding binding)
         || catalog.table(binding.ownerId()) == null;
+  }
+
+  /**
+   * Whether values that share a type keep their own scale and padding, as in PostgreSQL. They do
+   * not in the definitions of a table and the immutable functions that these call, whose stored
+   * results must stay valid.
+   */
+  public boolean keepsOwnForms() {
+    if (!dialect.isPostgres() || isTransientPostgres()) {
+      return dialect.isPostgres();
+    }
+    long ownerId =
+        definition != null ? definition.objectId() : requireNonNull(resolution.binding()).ownerId();
+    return switch (SchemaMember.of(catalog, ownerId)) {
+      case FunctionDefinition function ->
+          function.traits().volatility() != FunctionDefinition.Volatility.IMMUTABLE;
+      case TableDefinition table ->
+          table.continuous() == null
+              && resolution.binding() instanceof Binding binding
+              && binding.sql().equals(table.query());
+      case null, default -> false;
+    };
   }
 
   /** The type of a name that users have defined, or null; the default schema's is always found. */

@@ -16,6 +16,15 @@ public final class WiderTypes {
 
   /** The type that holds the values of both, or null. */
   public static @Nullable DataType of(DataType first, DataType second) {
+    return of(first, second, false);
+  }
+
+  /** The same, but exact numbers keep their scales. */
+  public static @Nullable DataType keepingForms(DataType first, DataType second) {
+    return of(first, second, true);
+  }
+
+  private static @Nullable DataType of(DataType first, DataType second, boolean keepsForms) {
     if (first.equals(second) || second.kind() == TypeKind.NULL) {
       return first;
     }
@@ -23,14 +32,17 @@ public final class WiderTypes {
       return second;
     }
     if (first.component() != null && second.component() != null) {
-      DataType component = of(first.component(), second.component());
+      DataType component = of(first.component(), second.component(), keepsForms);
       return component == null ? null : DataType.array(component);
     }
     if (first.row() != null && second.row() != null) {
-      return ofRows(first.row(), second.row());
+      return ofRows(first.row(), second.row(), keepsForms);
     }
     if (first.isNumeric() && second.isNumeric()) {
-      return ofNumbers(first, second);
+      DataType common = ofNumbers(first, second);
+      return keepsForms && common.kind() == TypeKind.DECIMAL && first.scale() != second.scale()
+          ? DataType.NUMERIC
+          : common;
     }
     if (Casts.isText(first) && Casts.isText(second)) {
       return first.kind() == TypeKind.CHAR && second.kind() == TypeKind.CHAR
@@ -72,13 +84,13 @@ public final class WiderTypes {
     };
   }
 
-  private static @Nullable DataType ofRows(RowType first, RowType second) {
+  private static @Nullable DataType ofRows(RowType first, RowType second, boolean keepsForms) {
     if (first.fields().size() != second.fields().size()) {
       return null;
     }
     List<RowType.Field> fields = new ArrayList<>();
     for (int i = 0; i < first.fields().size(); i++) {
-      DataType common = of(first.fields().get(i).type(), second.fields().get(i).type());
+      DataType common = of(first.fields().get(i).type(), second.fields().get(i).type(), keepsForms);
       if (common == null) {
         return null;
       }

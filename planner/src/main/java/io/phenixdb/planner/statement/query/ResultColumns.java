@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
@@ -178,7 +179,7 @@ final class ResultColumns {
             && sql.regionMatches(true, 0, NEXTVAL, 0, NEXTVAL.length()));
   }
 
-  /** The columns with NUMERIC for each DECIMAL that the query computes. */
+  /** The columns with NUMERIC for each DECIMAL and INTERVAL for each interval that is computed. */
   static List<PlannedStatement.ResultColumn> unconstrained(
       List<PlannedStatement.ResultColumn> columns, BoundQuery query) {
     return IntStream.range(0, columns.size())
@@ -193,6 +194,8 @@ final class ResultColumns {
     if (type.component() instanceof DataType element) {
       return unconstrained(element).equals(element) ? type : DataType.array(unconstrained(element));
     }
-    return type.kind() == TypeKind.DECIMAL ? DataType.NUMERIC : type;
+    return type.kind() == TypeKind.DECIMAL
+        ? DataType.NUMERIC
+        : Casts.isInterval(type) ? DataType.INTERVAL : type;
   }
 }

@@ -386,12 +386,12 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression expression(SqlNode expression, TableDefinition table, String alias) {
-    return scalar(expression, table, alias).expressions().getFirst();
+    return scalar(expression, table, alias, false).expressions().getFirst();
   }
 
   @Override
   public DataType typeOf(SqlNode expression, TableDefinition table) {
-    Scalars planned = scalar(expression, table, table.name().name());
+    Scalars planned = scalar(expression, table, table.name().name(), true);
     return planned
         .expressions()
         .getFirst()
@@ -399,12 +399,15 @@ public final class StatementScope implements QueryPlanning {
         .withCollation(planned.columns().getFirst().type().anyCollation());
   }
 
-  private Scalars scalar(SqlNode expression, TableDefinition table, String alias) {
-    if (table.equals(context.catalog().table(table.id()))) {
+  private Scalars scalar(SqlNode expression, TableDefinition table, String alias, boolean stored) {
+    if (!stored && table.equals(context.catalog().table(table.id()))) {
       return scalarsOf(List.of(expression), source(table, alias), table);
     }
 
     StatementScope scope = new StatementScope(user.context().withTable(table), services);
+    if (stored) {
+      scope.coercion.useCommonForms();
+    }
     try {
       return scope.scalarsOf(List.of(expression), source(table, alias), table);
     } finally {
