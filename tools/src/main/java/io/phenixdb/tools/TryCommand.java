@@ -23,6 +23,7 @@ final class TryCommand {
           "embedded", List.of("EmbeddedScriptsTest"),
           "remote", List.of("RemoteScriptsTest"),
           "postgres", List.of("PostgresScriptsTest#all*"),
+          "judge", List.of("RealPostgresScriptsTest#scripts*"),
           "shards", List.of("ShardedScriptsTest"),
           "cluster", List.of("ClusterScriptsTest#scripts*"),
           "all",
@@ -64,7 +65,9 @@ final class TryCommand {
       List<String> named = WAYS.get(way);
       if (named == null) {
         throw new IllegalArgumentException(
-            "--on takes embedded, remote, postgres, shards, cluster or all, not '" + way + "'");
+            "--on takes embedded, remote, postgres, judge, shards, cluster or all, not '"
+                + way
+                + "'");
       }
       classes.addAll(named);
     }

@@ -45,14 +45,17 @@ final class PostgresOutcomes {
     if (guarded) {
       driver.execSQLUpdate("SAVEPOINT expected_error");
     }
-    Outcome outcome =
-        block.sql().matches("(?s)COPY .* TO STDOUT.*")
-            ? copyOut(driver, block.sql())
-            : Outcomes.run(connection, block.sql(), PostgresOutcomes::text);
+    Outcome outcome = run(connection, block.sql());
     if (guarded && driver.getTransactionState() == TransactionState.FAILED) {
       driver.execSQLUpdate("ROLLBACK TO expected_error");
     }
     return outcome;
+  }
+
+  static Outcome run(Connection connection, String sql) throws SQLException {
+    return sql.matches("(?s)COPY .* TO STDOUT.*")
+        ? copyOut(connection.unwrap(BaseConnection.class), sql)
+        : Outcomes.run(connection, sql, PostgresOutcomes::text);
   }
 
   private static Outcome copyOut(BaseConnection driver, String sql) {

@@ -45,7 +45,8 @@ final class Scripts {
     return tests.stream();
   }
 
-  private static List<Path> files() throws IOException, URISyntaxException {
+  /** The selected scripts. */
+  static List<Path> files() throws IOException, URISyntaxException {
     Path folder = Path.of(Objects.requireNonNull(Scripts.class.getResource("/scripts")).toURI());
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -108,7 +109,7 @@ final class Scripts {
     return differences;
   }
 
-  private static void check(SqlScript script, Block block, Outcome outcome) {
+  static void check(SqlScript script, Block block, Outcome outcome) {
     String place = script.name() + ":" + block.line() + ": " + block.sql() + "\n";
     String expectedState = block.kind() == SqlScript.Kind.ERROR ? block.argument() : "";
     assertEquals(expectedState, outcome.state(), place + outcome.message());

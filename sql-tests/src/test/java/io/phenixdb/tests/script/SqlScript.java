@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Scripts also run on the PostgreSQL port. Where its dialect gives another result, the block
  * ends with a line of {@value #POSTGRES} and the reason, and a second block. That one may leave out
- * the statement.
+ * the statement. A real PostgreSQL must give the same results as that port, or one of the {@link
+ * PostgresMarks} says why not. They stand before the comments above.
  */
 record SqlScript(
     String name, List<Block> blocks, Set<Integer> unshardedLines, Set<Integer> standaloneLines) {
