@@ -168,7 +168,7 @@ public final class EmbeddedDatabase implements Database {
       @Nullable String ownName,
       @Nullable Shared ofMain) {
     this.foreignServers = new ForeignServers(engine::catalog);
-    PlanRunner runner = new PlanCompiler(foreignServers);
+    PlanRunner runner = new PlanCompiler(foreignServers, planner.verification());
     this.engine = engine;
     this.name = ownName == null ? Database.super.name() : ownName;
     this.meters = new CompositeMeterRegistry();
@@ -257,7 +257,7 @@ public final class EmbeddedDatabase implements Database {
                 registry,
                 statements,
                 statistics,
-                new TuningRows(advisor, tuner.log()),
+                new TuningRows(advisor, tuner.log(), planner.verification().coverage()),
                 monitor,
                 meters,
                 settings,

@@ -16,6 +16,7 @@ import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.cache.parameter.ParameterUses;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.file.FileTables;
@@ -37,6 +38,7 @@ import io.phenixdb.planner.plan.physical.ForeignReads;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.physical.TableReads;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.rewrite.graph.EntityStatements;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
@@ -107,6 +109,7 @@ public final class CalcitePlanner implements StatementPlanner {
   private final TemplatePlanner templates = new TemplatePlanner();
   private final Cache<String, Map<Integer, ParameterUse>> uses =
       Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+  private final Verification verification = new Verification();
   private final CommandPlanner commands = new CommandPlanner();
   private final PlannerServices services;
 
@@ -133,7 +136,7 @@ public final class CalcitePlanner implements StatementPlanner {
       List<String> searchPath,
       long statisticsVersion,
       Corrections corrections,
-      boolean rewrites,
+      OptimizerSettings optimizer,
       boolean exactSearch,
       Dialect dialect,
       boolean externalAccess,
@@ -148,7 +151,7 @@ public final class CalcitePlanner implements StatementPlanner {
           context.searchPath(),
           context.statistics().version(),
           context.statistics().corrections(),
-          context.rewrites(),
+          context.optimizer(),
           context.exactSearch(),
           context.dialect(),
           context.externalAccess(),
@@ -205,6 +208,11 @@ public final class CalcitePlanner implements StatementPlanner {
           return parameter;
         });
     return indexes.length();
+  }
+
+  @Override
+  public Verification verification() {
+    return verification;
   }
 
   @Override
@@ -464,6 +472,16 @@ public final class CalcitePlanner implements StatementPlanner {
   /** Plans a tree, which may read the transition tables of a trigger. */
   private PlannedStatement plan(
       SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
+    PlannedStatement planned =
+        verification.during(context.optimizer(), () -> planTree(statement, context, tables));
+    if (context.optimizer().verification() && physicalPlan(planned) instanceof PhysicalPlan plan) {
+      verification.finish(plan);
+    }
+    return planned;
+  }
+
+  private PlannedStatement planTree(
+      SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
     if (statement instanceof ExplainStatement explain) {
       return new PlannedStatement.Explain(
           ShownResults.of(plan(explain.statement(), context, tables)),
@@ -472,7 +490,7 @@ public final class CalcitePlanner implements StatementPlanner {
           explain.options().verbose());
     }
     if (statement instanceof EntityStatement entity) {
-      return plan(EntityStatements.rewrite(entity, context), context, tables);
+      return planTree(EntityStatements.rewrite(entity, context), context, tables);
     }
     boolean defines =
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);

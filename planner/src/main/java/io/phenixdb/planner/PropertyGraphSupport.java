@@ -5,6 +5,8 @@ import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.optimizer.adapter.file.FileColumnsRule;
 import io.phenixdb.planner.optimizer.adapter.file.FileRewriter;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
+import io.phenixdb.planner.optimizer.pass.Rewrite;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.planner.rewrite.changes.ChangesRewriter;
 import io.phenixdb.planner.rewrite.graph.GraphTableRewriter;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
@@ -12,13 +14,15 @@ import io.phenixdb.planner.statement.query.GraphSupport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /** Wires the graph packages, changes and files into planning. */
 record PropertyGraphSupport(FileTables files) implements GraphSupport {
-  private static final List<RelOptRule> TABLE_FUNCTION_RULES =
-      Stream.concat(Stream.of(ChangesRewriter.rule()), FileColumnsRule.all().stream()).toList();
+  private static final List<Rewrite> TABLE_FUNCTION_RULES =
+      Stream.concat(
+              Stream.of(new Rewrite(Rule.TABLE_FUNCTION, ChangesRewriter.rule())),
+              FileColumnsRule.all().stream())
+          .toList();
 
   @Override
   public SqlNode rewrite(SqlNode statement, PlanningContext context, QueryPlanning queries) {
@@ -28,8 +32,8 @@ record PropertyGraphSupport(FileTables files) implements GraphSupport {
   }
 
   @Override
-  public List<RelOptRule> rules(PlanningContext context) {
-    List<RelOptRule> rules = new ArrayList<>(PgmRules.rules(context));
+  public List<Rewrite> rules(PlanningContext context) {
+    List<Rewrite> rules = new ArrayList<>(PgmRules.rules(context));
     rules.addAll(TABLE_FUNCTION_RULES);
     return rules;
   }

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.Variables;
@@ -65,6 +66,9 @@ public interface StatementPlanner {
    * is. An error of the statement is reported with its position in the statement.
    */
   @Nullable TemplatePlan plan(LiteralTemplate template, PlanningContext context);
+
+  /** What it has counted and claimed in verification mode. */
+  Verification verification();
 
   /** What a statement that can be planned does with its parameters, by their indexes. */
   Map<Integer, ParameterUse> parameterUses(String sql);

@@ -50,8 +50,11 @@ import io.phenixdb.executor.operator.shard.ShardModification;
 import io.phenixdb.executor.operator.sort.SortOperator;
 import io.phenixdb.executor.operator.text.TextSearchOperator;
 import io.phenixdb.executor.operator.vector.VectorSearchOperator;
+import io.phenixdb.executor.operator.verification.CheckedOperator;
+import io.phenixdb.executor.operator.verification.PerturbedOperator;
 import io.phenixdb.executor.operator.window.WindowOperator;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -65,6 +68,7 @@ import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.plan.physical.ShardGather;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
@@ -93,26 +97,35 @@ public final class PlanCompiler implements PlanRunner {
 
   private final RecentFilters recentFilters;
   private final ForeignServers foreignServers;
+  private final Verification verification;
+  private final OptimizerSettings settings;
 
   /** A compiler for any number of statements, of one database. Thread-safe. */
-  public PlanCompiler(ForeignServers foreignServers) {
-    this(null, new RecentFilters(), foreignServers);
+  public PlanCompiler(ForeignServers foreignServers, Verification verification) {
+    this.repeated = null;
+    this.foreignServers = foreignServers;
+    this.recentFilters = new RecentFilters();
+    this.verification = verification;
+    this.settings = OptimizerSettings.DEFAULT;
   }
 
   private PlanCompiler(
-      @Nullable RepeatedParts repeated,
-      RecentFilters recentFilters,
-      ForeignServers foreignServers) {
+      PlanCompiler ofDatabase, @Nullable RepeatedParts repeated, OptimizerSettings settings) {
     this.repeated = repeated;
-    this.foreignServers = foreignServers;
-    this.recentFilters = recentFilters;
+    this.foreignServers = ofDatabase.foreignServers;
+    this.recentFilters = ofDatabase.recentFilters;
+    this.verification = ofDatabase.verification;
+    this.settings = settings;
+  }
+
+  @Override
+  public PlanRunner under(OptimizerSettings wanted) {
+    return wanted.verification() ? new PlanCompiler(this, null, wanted) : this;
   }
 
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
-    return repeated == null
-        ? new PlanCompiler(RepeatedParts.of(statement), recentFilters, foreignServers)
-        : this;
+    return repeated == null ? new PlanCompiler(this, RepeatedParts.of(statement), settings) : this;
   }
 
   /**
@@ -158,7 +171,7 @@ public final class PlanCompiler implements PlanRunner {
       return atCoordinator;
     }
     CompiledModification fragment =
-        new PlanCompiler(null, recentFilters, foreignServers).compile((ModifyPlan) gather.input());
+        new PlanCompiler(this, null, settings).compile((ModifyPlan) gather.input());
     return new RoutedModification(
         atCoordinator,
         new ShardModification(gather, fragment, within(statement.plan()).expressions::compile));
@@ -172,8 +185,16 @@ public final class PlanCompiler implements PlanRunner {
   /** The same where only some columns are read: the others may hold anything. */
   private Operator operator(PhysicalPlan plan, ReadColumns read) {
     PhysicalPlan first = repeated == null ? null : repeated.first(plan);
-    Operator operator =
-        measured(plan, unmeasured(plan, first == null ? read : ReadColumns.all(plan)));
+    ReadColumns needed = first == null ? read : ReadColumns.all(plan);
+    Operator operator = measured(plan, unmeasured(plan, needed));
+    if (settings.verification()) {
+      operator =
+          new CheckedOperator(
+              plan,
+              verification.claims(plan),
+              needed.positions(),
+              PerturbedOperator.of(plan, operator, settings.perturbation(), !ThreadBound.by(plan)));
+    }
     return first == null ? operator : new OnceOperator(first, operator, types(plan));
   }
 
@@ -348,7 +369,7 @@ public final class PlanCompiler implements PlanRunner {
       case ShardGather gather ->
           new ShardGatherOperator(
               gather,
-              new PlanCompiler(null, recentFilters, foreignServers).compile(gather.input()),
+              new PlanCompiler(this, null, settings).compile(gather.input()),
               expressions::compile);
       case ModifyPlan modify ->
           throw Errors.notSupported("a modification cannot be the input of another operator");

@@ -14,6 +14,8 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,10 @@ final class ReadColumns {
     BitSet columns = new BitSet();
     columns.set(0, plan.columns().size());
     return new ReadColumns(columns);
+  }
+
+  Set<Integer> positions() {
+    return columns.stream().boxed().collect(Collectors.toUnmodifiableSet());
   }
 
   /** Of the input of a filter. */

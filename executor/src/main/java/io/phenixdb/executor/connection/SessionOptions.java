@@ -73,6 +73,7 @@ final class SessionOptions {
   }
 
   private void takeUp() {
+    preparer.setOptimizer(settings.optimizer());
     styleDates(get(SettingDefinition.DATE_STYLE));
     preparer.setExactSearch(get(SettingDefinition.EXACT_SEARCH).equals("on"));
     if (!ownDurability) {
@@ -359,7 +360,10 @@ final class SessionOptions {
           transactions.starter().setStaleMillis(Long.parseLong(value));
       case SettingDefinition.REQUIRE_LEADER -> modes.gate().leader().set(on);
       case SettingDefinition.SESSION_AUTHORIZATION -> role.authorize(value);
-      case SettingDefinition.ENABLE_REWRITES -> preparer.setRewrites(on);
+      case SettingDefinition.ENABLE_REWRITES,
+          SettingDefinition.VERIFICATION,
+          SettingDefinition.VERIFICATION_SEED ->
+          preparer.setOptimizer(settings.optimizer());
       case SettingDefinition.EXACT_SEARCH -> preparer.setExactSearch(on);
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.DATE_STYLE -> styleDates(value);

@@ -7,6 +7,8 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
+import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -41,6 +43,7 @@ final class SessionSettings {
   private long slowStatementMillis;
   private long workMemoryBytes;
   private int threads;
+  private OptimizerSettings optimizer = OptimizerSettings.DEFAULT;
   private long temporaryFileLimitBytes;
 
   SessionSettings(SessionDefaults defaults, Map<String, String> pinned) {
@@ -119,10 +122,28 @@ final class SessionSettings {
       case SettingDefinition.LOG_MIN_DURATION -> slowStatementMillis = Long.parseLong(get(setting));
       case SettingDefinition.WORK_MEM -> workMemoryBytes = ByteSizes.parse(get(setting));
       case SettingDefinition.MAX_PARALLEL_WORKERS -> threads = Integer.parseInt(get(setting));
+      case SettingDefinition.ENABLE_REWRITES,
+          SettingDefinition.VERIFICATION,
+          SettingDefinition.VERIFICATION_SEED ->
+          optimizer =
+              new OptimizerSettings(
+                  isOn(SettingDefinition.ENABLE_REWRITES),
+                  isOn(SettingDefinition.VERIFICATION),
+                  new Perturbation(
+                      Long.parseLong(
+                          get(SettingDefinition.of(SettingDefinition.VERIFICATION_SEED)))));
       case SettingDefinition.TEMP_FILE_LIMIT ->
           temporaryFileLimitBytes = ByteSizes.parse(get(setting));
       default -> {}
     }
+  }
+
+  private boolean isOn(String name) {
+    return get(SettingDefinition.of(name)).equals("on");
+  }
+
+  OptimizerSettings optimizer() {
+    return optimizer;
   }
 
   DateOrder dateOrder() {

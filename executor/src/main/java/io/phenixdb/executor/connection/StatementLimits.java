@@ -23,7 +23,8 @@ final class StatementLimits {
         new SpillFiles(services.temporaryFolder(), settings.temporaryFileLimitBytes()),
         settings.workMemoryBytes(services.memory().limitBytes()),
         services.workers(),
-        settings.parallelism(services.workers().threads()));
+        settings.parallelism(services.workers().threads()),
+        settings.optimizer().perturbation());
   }
 
   /**

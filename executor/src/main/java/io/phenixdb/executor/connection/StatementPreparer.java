@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.monitor.workload.SessionStatistics;
 import io.phenixdb.executor.monitor.workload.StatementOrigin;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
+import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.ValueConversion;
@@ -11,10 +12,12 @@ import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Resolution;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
+import io.phenixdb.planner.catalog.statistics.PerturbedStatistics;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -67,7 +70,7 @@ final class StatementPreparer {
   private final String temporarySchema;
   private List<String> laterSchemas = List.of();
   private PreparedPlan.Epoch epoch;
-  private boolean rewrites = true;
+  private OptimizerSettings optimizer = OptimizerSettings.DEFAULT;
   private boolean exactSearch;
   private Dialect dialect = Dialect.STANDARD;
   private boolean externalAccess = true;
@@ -313,7 +316,7 @@ final class StatementPreparer {
                 key.sql(),
                 () -> services.planner().plan(key.sql(), contexts.apply(learned), key.casts()));
     return contexts.apply(
-        rewrites
+        optimizer.choosesBestPlans()
             ? services.learning().corrections(user, schema, key.sql(), planning)
             : Corrections.NONE);
   }
@@ -351,10 +354,12 @@ final class StatementPreparer {
         laterSchemas,
         temporarySchema,
         rightsOf(user, catalog),
-        learned.over(services.statistics()),
+        optimizer.perturbation().isActive()
+            ? new PerturbedStatistics(services.statistics(), catalog, optimizer.perturbation())
+            : learned.over(services.statistics()),
         newObjectId,
         internal,
-        rewrites,
+        optimizer,
         exactSearch,
         dialect,
         externalAccess,
@@ -373,11 +378,11 @@ final class StatementPreparer {
   }
 
   private PreparedPlan.Body body(PlannedStatement planned) {
+    PlanRunner runner = services.runner().under(optimizer);
     return switch (planned) {
-      case PlannedStatement.Query query ->
-          new PreparedPlan.QueryBody(services.runner().compile(query.plan()));
+      case PlannedStatement.Query query -> new PreparedPlan.QueryBody(runner.compile(query.plan()));
       case PlannedStatement.Modification modification ->
-          new PreparedPlan.ModificationBody(services.runner().compile(modification));
+          new PreparedPlan.ModificationBody(runner.compile(modification));
       case PlannedStatement.Explain explain -> new PreparedPlan.ExplainBody(explain);
       case Command command ->
           new PreparedPlan.CommandBody(command, services.commands().placement(command));
@@ -393,10 +398,12 @@ final class StatementPreparer {
     };
   }
 
-  /** Whether queries are rewritten to run faster from now on; forgets all plans. */
-  void setRewrites(boolean wanted) {
-    rewrites = wanted;
-    clear();
+  /** Sets which rules run, and whether they are checked. */
+  void setOptimizer(OptimizerSettings wanted) {
+    if (!optimizer.equals(wanted)) {
+      optimizer = wanted;
+      clear();
+    }
   }
 
   /** Sets whether only plain nearest-neighbour queries may be approximate. */

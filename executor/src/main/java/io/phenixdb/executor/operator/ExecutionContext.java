@@ -17,6 +17,7 @@ import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Warnings;
+import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -50,6 +51,11 @@ import org.jspecify.annotations.Nullable;
  * a helper; cheap to make.
  */
 public final class ExecutionContext implements EvaluationContext {
+  /** Under a seed, the first buffers may spill as soon as they hold this much. */
+  private static final long FORCED_SPILL_BYTES = 64;
+
+  private static final int MAX_FORCED_SPILLS = 12;
+
   private final Transaction transaction;
   private final @Nullable Object[] parameters;
   private final Instant statementStart;
@@ -65,6 +71,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   private final boolean forked;
   private boolean alone;
+  private int buffers;
   private @Nullable ScanStatistics reads;
 
   /** Shared with forks, but not with contexts that have other parameters. */
@@ -339,7 +346,19 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** An empty buffer of an operator that can write to temporary files. */
   public Buffer workBuffer() {
-    return new Buffer(resources.memory(), resources.workMemoryBytes());
+    return new Buffer(
+        resources.memory(), forcesSpill() ? FORCED_SPILL_BYTES : resources.workMemoryBytes());
+  }
+
+  private boolean forcesSpill() {
+    return perturbation().oneIn(4, "spill")
+        && buffers < MAX_FORCED_SPILLS
+        && perturbation().pick("buffer " + buffers++, 3) != 0;
+  }
+
+  /** What the seed of verification mode changes. */
+  public Perturbation perturbation() {
+    return resources.perturbation();
   }
 
   /** How large the pieces are that operators write to temporary files and read back. */

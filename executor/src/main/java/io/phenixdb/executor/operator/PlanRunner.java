@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -25,6 +26,9 @@ public interface PlanRunner {
    * @throws io.phenixdb.storage.error.DatabaseException 0A000 for what cannot run yet
    */
   CompiledPlan compile(PhysicalPlan plan);
+
+  /** A runner whose operators check and perturb their batches if the settings ask for that. */
+  PlanRunner under(OptimizerSettings settings);
 
   /** Compiles a modification. */
   CompiledModification compile(ModifyPlan plan);

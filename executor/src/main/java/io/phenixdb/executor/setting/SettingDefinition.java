@@ -73,6 +73,8 @@ public record SettingDefinition(
   public static final String EMBED_LATER = "embed_later";
   public static final String ROW_SECURITY = "row_security";
   public static final String ENABLE_REWRITES = "enable_rewrites";
+  public static final String VERIFICATION = "verification";
+  public static final String VERIFICATION_SEED = "verification_seed";
   public static final String EXACT_SEARCH = "exact_search";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
@@ -254,6 +256,16 @@ public record SettingDefinition(
             "on",
             "Whether the planner rewrites queries to run faster; off compares answers.",
             bool(ENABLE_REWRITES)),
+        new SettingDefinition(
+            VERIFICATION,
+            bool(VERIFICATION).apply(System.getProperty("phenix.verification", "off")),
+            "Whether plans and batches are checked against what the planner claims of them.",
+            bool(VERIFICATION)),
+        new SettingDefinition(
+            VERIFICATION_SEED,
+            seed(System.getProperty("phenix.verification.seed", "0")),
+            "Any number but 0 turns verification on, and perturbs plans and their execution.",
+            SettingDefinition::seed),
         new SettingDefinition(
             EXACT_SEARCH,
             "off",
@@ -461,6 +473,14 @@ public record SettingDefinition(
 
   private static String isolation(String given) {
     return IsolationNames.text(IsolationNames.parse(given));
+  }
+
+  private static String seed(String given) {
+    try {
+      return Long.toString(Long.parseLong(given.trim()));
+    } catch (NumberFormatException e) {
+      throw invalid(VERIFICATION_SEED, given, "an integer");
+    }
   }
 
   private static String threads(String given) {

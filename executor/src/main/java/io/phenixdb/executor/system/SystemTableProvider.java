@@ -75,6 +75,7 @@ public final class SystemTableProvider implements SystemTables {
     own("upkeep_failures", new UpkeepRows(engine)::failures);
     own("advice", tuning::advice);
     own("decisions", tuning::decisions);
+    own("plan_coverage", (reading, sink) -> tuning.planCoverage(sink));
     health(new HealthRows(engine), new CostRows(monitor));
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);

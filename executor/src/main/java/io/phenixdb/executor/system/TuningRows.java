@@ -4,9 +4,10 @@ import io.phenixdb.executor.monitor.tuning.Advice;
 import io.phenixdb.executor.monitor.tuning.Advisor;
 import io.phenixdb.executor.monitor.tuning.DecisionLog;
 import io.phenixdb.executor.value.codec.DateTimes;
+import io.phenixdb.planner.plan.verification.PlanCoverage;
 
-/** The rows of the advisor and the tuner. */
-public record TuningRows(Advisor advisor, DecisionLog log) {
+/** The rows of the advisor, the tuner and verification mode. */
+public record TuningRows(Advisor advisor, DecisionLog log, PlanCoverage coverage) {
 
   void advice(SystemRows.Reading reading, RowSink sink) {
     for (Advice advice : advisor.advise(reading.catalog(), reading.execution()::checkCancelled)) {
@@ -19,6 +20,10 @@ public record TuningRows(Advisor advisor, DecisionLog log) {
           advice.table().name(),
           advice.automatic());
     }
+  }
+
+  void planCoverage(RowSink sink) {
+    coverage.counts().forEach((item, times) -> sink.add(item.kind(), item.name(), times));
   }
 
   void decisions(SystemRows.Reading reading, RowSink sink) {

@@ -11,6 +11,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -33,7 +34,7 @@ class SystemTableProviderTest {
               new SessionRegistry(() -> {}),
               new StatementStatistics(Clock.systemUTC(), 1),
               _ -> 0,
-              new TuningRows(null, new DecisionLog()),
+              new TuningRows(null, new DecisionLog(), new Verification().coverage()),
               null,
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),

@@ -7,6 +7,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
 import io.phenixdb.planner.optimizer.rule.VolatileCalls;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +49,10 @@ record IndexNestedLoopJoin(RelLowering lowering, Join join, int side) {
     Catalog catalog = lowering.context().catalog();
     return (side == 0 || join.getJoinType() != JoinRelType.SEMI)
         && AccessPath.of(table()) instanceof AccessPath path
-        && path.optTable().getRowCount()
-            >= Math.max(
-                KeyPushdown.MIN_TABLE_ROWS, MIN_SIZE_RATIO * Plans.rows(join.getInput(side)))
+        && (Rule.INDEX_NESTED_LOOP_JOIN.isForced()
+            || path.optTable().getRowCount()
+                >= Math.max(
+                    KeyPushdown.MIN_TABLE_ROWS, MIN_SIZE_RATIO * Plans.rows(join.getInput(side))))
         && TableIndexes.areOn(path.table(), catalog)
         && catalog.sharding().of(path.table().id()) == null
         && RexUtil.isDeterministic(join.getCondition())

@@ -6,6 +6,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -55,14 +56,20 @@ final class JoinLowering {
           lowering.columns(join.getRowType()),
           lowering.notes(join));
     }
-    boolean swap =
-        join.getJoinType() == JoinRelType.INNER
-            ? buildsLeft()
-            : !isExistence() && isRightMuchLarger();
-    if (isExistence() && rows(join.getLeft()) * 2 < rows(join.getRight())) {
-      return turnedExistence();
+    return Rule.SWAP_JOIN_SIDES.attempt(this::withLeftHashed) instanceof PhysicalPlan swapped
+        ? swapped
+        : hashed();
+  }
+
+  /** Null if the right side is the better one to hash. */
+  private @Nullable PhysicalPlan withLeftHashed() {
+    boolean forced = Rule.SWAP_JOIN_SIDES.isForced();
+    if (isExistence()) {
+      return forced || rows(join.getLeft()) * 2 < rows(join.getRight()) ? turnedExistence() : null;
     }
-    return swap ? swapped() : hashed();
+    return forced || (join.getJoinType() == JoinRelType.INNER ? buildsLeft() : isRightMuchLarger())
+        ? swapped()
+        : null;
   }
 
   /**

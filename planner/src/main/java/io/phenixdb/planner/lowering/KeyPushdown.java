@@ -10,6 +10,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.segment.ValueForms;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,9 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       return null;
     }
     if (AccessPath.of(rel) instanceof AccessPath path) {
-      return path.optTable().getRowCount() >= MIN_TABLE_ROWS ? ofTable(rel, wanted) : null;
+      return path.optTable().getRowCount() >= MIN_TABLE_ROWS || Rule.KEY_PUSHDOWN.isForced()
+          ? ofTable(rel, wanted)
+          : null;
     }
     return switch (rel) {
       case Filter _, OptimizerBarrier _ -> below(rel, 0, wanted);

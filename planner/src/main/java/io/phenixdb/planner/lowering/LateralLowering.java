@@ -182,7 +182,9 @@ final class LateralLowering {
       Uncollect function,
       boolean outer) {
     List<PlanColumn> columns = new ArrayList<>(rows.columns());
-    columns.addAll(lowering.columns(function.getRowType()));
+    lowering
+        .columns(function.getRowType())
+        .forEach(column -> columns.add(outer ? column.orNull() : column));
     return new PhysicalPlan.TableFunction(
         rows, name, arguments, function.withOrdinality, outer, columns, lowering.notes(function));
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
@@ -9,6 +10,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -60,7 +61,9 @@ final class LookupJoin {
    */
   static @Nullable PhysicalPlan lower(RelLowering lowering, Join join) {
     AccessPath path = kind(join) == null ? null : AccessPath.of(join.getRight());
-    return path == null ? null : new LookupJoin(lowering, join, path).lower();
+    return path == null
+        ? null
+        : Rule.LOOKUP_JOIN.attempt(new LookupJoin(lowering, join, path)::lower);
   }
 
   private static @Nullable JoinKind kind(Join join) {
@@ -75,7 +78,7 @@ final class LookupJoin {
 
   private @Nullable PhysicalPlan lower() {
     double table = path.optTable().getRowCount();
-    double input = rows(join.getLeft());
+    double input = Rule.LOOKUP_JOIN.isForced() ? 0 : Plans.rows(join.getLeft());
     if (keys.left().isEmpty() || input * KEY_ADVANTAGE > table) {
       return null;
     }
@@ -115,11 +118,6 @@ final class LookupJoin {
       }
     }
     return indexes;
-  }
-
-  private static double rows(RelNode rel) {
-    Double rows = rel.getCluster().getMetadataQuery().getRowCount(rel);
-    return rows == null ? 1 : rows;
   }
 
   private double distinct(List<Integer> columns) {
@@ -204,8 +202,9 @@ final class LookupJoin {
     List<PlanColumn> columns = new ArrayList<>(lowering.columns(join.getLeft().getRowType()));
     JoinKind kind = Objects.requireNonNull(kind(join));
     if (kind == JoinKind.INNER || kind == JoinKind.LEFT) {
-      columns.addAll(
-          lowering.columns(SegmentScan.rowType(join.getCluster().getTypeFactory(), wide)));
+      lowering
+          .columns(SegmentScan.rowType(join.getCluster().getTypeFactory(), wide))
+          .forEach(column -> columns.add(kind == JoinKind.LEFT ? column.orNull() : column));
     }
     PhysicalPlan looked =
         new PhysicalPlan.KeyLookupJoin(

@@ -10,6 +10,7 @@ import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -69,7 +70,7 @@ final class ParameterizedJoins {
 
   PhysicalPlan lower(Join join) {
     JoinLowering ordinary = new JoinLowering(lowering, join);
-    if (inFallback || !lowering.context().rewrites() || isRestriction(join)) {
+    if (inFallback || isRestriction(join)) {
       return ordinary.lower();
     }
     int first = leastRows(join.getRight()) < leastRows(join.getLeft()) ? 1 : 0;
@@ -83,7 +84,8 @@ final class ParameterizedJoins {
       }
       if (rejections < MAX_REJECTIONS
           && canRestrict(join, outer)
-          && parameterized(join, outer) instanceof PhysicalPlan plan) {
+          && Rule.KEY_PUSHDOWN.attempt(() -> parameterized(join, outer))
+              instanceof PhysicalPlan plan) {
         return plan;
       }
       if (indexNestedLoop(join, outer) instanceof PhysicalPlan plan) {
@@ -170,6 +172,10 @@ final class ParameterizedJoins {
 
   /** Null unless an {@link IndexNestedLoopJoin} is cheaper than lookups and hashing. */
   private @Nullable PhysicalPlan indexNestedLoop(Join join, int side) {
+    return Rule.INDEX_NESTED_LOOP_JOIN.attempt(() -> ifCheaperByIndex(join, side));
+  }
+
+  private @Nullable PhysicalPlan ifCheaperByIndex(Join join, int side) {
     if (!canRestrict(join, side) || !new IndexNestedLoopJoin(lowering, join, side).isPossible()) {
       return null;
     }
@@ -181,7 +187,10 @@ final class ParameterizedJoins {
         (Join) Plans.withInput(join, side, LoweredRel.workingTable(outer, name, columns, rows));
     PhysicalPlan fallback = new JoinLowering(lowering, whole).lower();
     PlanCost costs = new PlanCost(lowering.context().statistics());
-    double budget = costs.of(fallback) / MIN_GAIN;
+    double budget =
+        Rule.INDEX_NESTED_LOOP_JOIN.isForced()
+            ? Double.POSITIVE_INFINITY
+            : costs.of(fallback) / MIN_GAIN;
     if (budget < rows * IndexNestedLoopJoin.RUN_COST
         || !(new IndexNestedLoopJoin(lowering, whole, side).lower(laterals)
             instanceof PhysicalPlan.Apply body)) {
@@ -228,7 +237,7 @@ final class ParameterizedJoins {
     PhysicalPlan fallback = lower(whole);
     inFallback = false;
     PlanCost costs = new PlanCost(lowering.context().statistics());
-    double gain = costs.of(fallback) / costs.of(body);
+    double gain = Rule.KEY_PUSHDOWN.isForced() ? MIN_GAIN : costs.of(fallback) / costs.of(body);
     if (gain < MIN_GAIN) {
       rejections++;
       return null;

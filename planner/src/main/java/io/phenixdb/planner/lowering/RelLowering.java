@@ -11,6 +11,8 @@ import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.adapter.text.TextSearchRel;
 import io.phenixdb.planner.optimizer.estimate.JoinSelectivity;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
+import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -18,6 +20,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ScanRequest;
@@ -28,7 +31,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AsofJoin;
@@ -155,6 +157,10 @@ public final class RelLowering implements PlanLowering {
 
   @Override
   public PhysicalPlan lower(RelNode rel) {
+    return OperatorFacts.claimed(operator(rel), rel);
+  }
+
+  private PhysicalPlan operator(RelNode rel) {
 
     return switch (rel) {
       case PhenixRel own -> own.lower(this);
@@ -199,7 +205,8 @@ public final class RelLowering implements PlanLowering {
       }
       groupingSets.add(positions);
     }
-    PhysicalPlan input = IndexOrderLowering.extremes(this, aggregate);
+    PhysicalPlan input =
+        Rule.INDEX_EXTREMES.attempt(() -> IndexOrderLowering.extremes(this, aggregate));
     if (input == null) {
       input =
           readsNothing(aggregate) ? lowerRows(aggregate.getInput()) : lower(aggregate.getInput());
@@ -230,14 +237,15 @@ public final class RelLowering implements PlanLowering {
   private PhysicalPlan sort(Sort sort) {
     Expression limit = sort.fetch == null ? null : bigint(sort.fetch);
     Expression offset = sort.offset == null ? null : bigint(sort.offset);
-    List<RelFieldCollation> collations = sort.getCollation().getFieldCollations();
-    if (collations.isEmpty()) {
+    List<SortKey> keys = RowOrder.keys(sort);
+    if (keys.isEmpty()) {
       PhysicalPlan input = lower(sort.getInput());
       return new PhysicalPlan.Limit(input, limit, offset, input.columns(), notes(sort));
     }
-    List<SortKey> keys = collations.stream().map(RelLowering::sortKey).toList();
+
     WantedOrder wanted = new WantedOrder(keys, limit, offset, limit != null || isLocking(sort));
-    PhysicalPlan byIndex = IndexOrderLowering.sort(this, sort, wanted);
+    PhysicalPlan byIndex =
+        Rule.INDEX_ORDER.attempt(() -> IndexOrderLowering.sort(this, sort, wanted));
     if (byIndex != null) {
       return byIndex;
     }
@@ -252,18 +260,6 @@ public final class RelLowering implements PlanLowering {
     return AccessPath.of(rel) instanceof AccessPath path
         ? path.columns().contains(ScanRequest.ROW_ID)
         : rel.getInputs().stream().anyMatch(RelLowering::isLocking);
-  }
-
-  /** A sort key with an explicit position of NULL. */
-  public static SortKey sortKey(RelFieldCollation collation) {
-    boolean descending = collation.getDirection().isDescending();
-    boolean nullsFirst =
-        switch (collation.nullDirection) {
-          case FIRST -> true;
-          case LAST -> false;
-          case UNSPECIFIED -> descending;
-        };
-    return new SortKey(collation.getFieldIndex(), descending, nullsFirst);
   }
 
   /** The expression of a limit or an offset. */

@@ -3,8 +3,10 @@ package io.phenixdb.planner.lowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,6 +43,10 @@ final class TurnedJoin {
    * The join with lookups into its left side, or null when they are not possible or not worth it.
    */
   static @Nullable PhysicalPlan lower(RelLowering lowering, Join join) {
+    return Rule.TURNED_JOIN.attempt(() -> byLookups(lowering, join));
+  }
+
+  private static @Nullable PhysicalPlan byLookups(RelLowering lowering, Join join) {
     if (AccessPath.of(join.getLeft()) == null) {
       return null;
     }
@@ -100,11 +106,7 @@ final class TurnedJoin {
     }
     RexBuilder builder = join.getCluster().getRexBuilder();
     RelNode values = Plans.project(join.getRight(), keys.right(), null);
-    boolean unique =
-        Boolean.TRUE.equals(
-            join.getCluster()
-                .getMetadataQuery()
-                .areColumnsUnique(values, ImmutableBitSet.range(count)));
+    boolean unique = OperatorFacts.of(values).isUnique(ImmutableBitSet.range(count).asList());
     RelNode distinct =
         unique
             ? values

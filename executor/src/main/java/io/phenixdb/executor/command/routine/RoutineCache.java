@@ -9,6 +9,7 @@ import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
+import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -62,7 +63,8 @@ public final class RoutineCache {
       @Nullable DefinitionScope definition,
       boolean rowSecurity,
       boolean styledDates,
-      boolean externalAccess) {
+      boolean externalAccess,
+      OptimizerSettings optimizer) {
     static Key of(@Nullable Frame frame, Sql sql, PlanningContext context) {
       return new Key(
           frame == null ? 0 : frame.owner(),
@@ -74,7 +76,8 @@ public final class RoutineCache {
           context.definition(),
           context.rowSecurity(),
           context.styledDates(),
-          context.externalAccess());
+          context.externalAccess(),
+          context.optimizer());
     }
   }
 
@@ -221,7 +224,7 @@ public final class RoutineCache {
               new Prepared(
                   plan,
                   DeclaredType.Row.of(query.columns()),
-                  runner.compile(query.plan()),
+                  runner.under(context.optimizer()).compile(query.plan()),
                   null,
                   Effects.callsRoutine(query.plan(), function -> true),
                   Effects.readsTables(query.plan()),
@@ -232,7 +235,7 @@ public final class RoutineCache {
                   plan,
                   DeclaredType.Row.of(change.columns()),
                   null,
-                  runner.compile(change),
+                  runner.under(context.optimizer()).compile(change),
                   Effects.callsRoutine(change.plan(), function -> true),
                   true,
                   tracker,

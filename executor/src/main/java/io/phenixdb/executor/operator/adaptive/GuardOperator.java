@@ -11,7 +11,8 @@ public record GuardOperator(Evaluator condition, Operator body, Operator fallbac
     implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {
-    return (holds(context) ? body : fallback).open(context);
+    return (holds(context) && !context.perturbation().oneIn(4, "guard") ? body : fallback)
+        .open(context);
   }
 
   private boolean holds(ExecutionContext context) {

@@ -65,6 +65,7 @@ public record IncrementalTopNOperator(
     List<SourceRun> runs = sources.stream().map(source -> new SourceRun(source, context)).toList();
     try {
       if (count <= plan.prefix().maxRows() - skipped
+          && !context.perturbation().oneIn(5, "top-N")
           && firstRows(runs, count + skipped, context) instanceof MaterializedRows rows) {
         return LimitOperator.limit(Cursors.closing(rows.read(), rows::close), count, skipped);
       }
@@ -85,6 +86,9 @@ public record IncrementalTopNOperator(
     AdaptivePlan.Prefix prefix = plan.prefix();
     double least = wanted + (prefix.needsTies() ? 2.0 : 0);
     double goal = prefix.selectivity() == 1 ? least : least * MARGIN / prefix.selectivity();
+    if (context.perturbation().oneIn(2, "first round")) {
+      goal = 1;
+    }
     while (true) {
       if (confine(runs, goal > prefix.maxRows() ? Double.POSITIVE_INFINITY : goal, least)) {
         goal = least;

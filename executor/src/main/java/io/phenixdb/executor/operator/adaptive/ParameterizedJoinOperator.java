@@ -26,7 +26,9 @@ public record ParameterizedJoinOperator(
       ExecutionContext inner = context.nested(context.rowGoal());
       inner.setWorkingTable(plan.name(), rows);
       return Cursors.closing(
-          rows.size() <= plan.maxOuterRows() ? body.open(inner) : Gather.open(fallback, inner),
+          rows.size() <= plan.maxOuterRows() && !context.perturbation().oneIn(4, "outer rows")
+              ? body.open(inner)
+              : Gather.open(fallback, inner),
           rows::close);
     } catch (RuntimeException | Error failure) {
       rows.close();

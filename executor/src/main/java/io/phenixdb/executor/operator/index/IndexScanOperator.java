@@ -102,6 +102,9 @@ public final class IndexScanOperator implements Operator {
       long count = candidates == null ? Long.MAX_VALUE : candidates.count();
       best = count < best.cost() ? new Choice(candidates, count) : best;
     }
+    if (context.perturbation().oneIn(5, "index scan")) {
+      return new Choice(null, 0);
+    }
     boolean few = best.cost() <= FEW_ROWS;
     if (foundFew != few) {
       foundFew = few;

@@ -198,6 +198,9 @@ public final class OrderedScanOperator implements Operator {
     }
 
     private boolean isTooCostly() {
+      if (examined > 0 && context.perturbation().oneIn(3, "index walk")) {
+        return true;
+      }
       if (examined + batchRows <= FEW_ROWS) {
         return false;
       }

@@ -46,7 +46,8 @@ record FragmentTask(
                 shared.files(),
                 options.workMemoryBytes(),
                 shared.workers(),
-                options.threads()),
+                options.threads(),
+                shared.perturbation()),
             options.newProfile());
     for (PhysicalPlan.WorkingTable table : fragment.broadcasts()) {
       context.setWorkingTable(table.name(), requireNonNull(coordinator.workingTable(table.name())));

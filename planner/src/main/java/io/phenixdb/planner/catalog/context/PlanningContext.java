@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param newObjectId source of ids for objects that DDL creates
  * @param internal whether a command runs the statement as a part of itself: it may fill what users
  *     may only read
- * @param rewrites whether queries are rewritten to run faster; without it only what no query can
- *     run without is done, so that answers can be compared
+ * @param optimizer which rules run, and whether they are checked
  * @param exactSearch whether only a plain nearest-neighbour query may be approximate
  * @param dialect of the text being planned
  * @param externalAccess whether statements may read and write what lies outside of the database:
@@ -63,7 +62,7 @@ public record PlanningContext(
     TableStatistics statistics,
     LongSupplier newObjectId,
     boolean internal,
-    boolean rewrites,
+    OptimizerSettings optimizer,
     boolean exactSearch,
     Dialect dialect,
     boolean externalAccess,
@@ -106,7 +105,7 @@ public record PlanningContext(
         statistics,
         newObjectId,
         false,
-        true,
+        OptimizerSettings.DEFAULT,
         true,
         Dialect.STANDARD,
         true,
@@ -295,7 +294,7 @@ public record PlanningContext(
         known,
         newObjectId,
         internal,
-        rewrites,
+        optimizer,
         exactSearch,
         dialect,
         externalAccess,
@@ -429,7 +428,7 @@ public record PlanningContext(
         statistics,
         newObjectId,
         internal,
-        rewrites,
+        optimizer,
         exactSearch,
         rules,
         externalAccess,

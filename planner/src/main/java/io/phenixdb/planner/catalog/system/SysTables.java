@@ -120,6 +120,7 @@ final class SysTables {
       """
       advice: statement text, reason text, expected_saving float8, saving_unit text,
         schema_name text, table_name text, automatic bool
+      plan_coverage: kind text, name text, times int8
       decisions: decided_at timestamp, statement text, outcome text, reason text,
         millis_without float8, millis_with float8
       """;

@@ -3,7 +3,9 @@ package io.phenixdb.planner.logical.rel;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.RowFacts;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
@@ -44,6 +46,11 @@ public final class OptimizerBarrier extends SingleRel implements PhenixRel {
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer).itemIf("materialized", true, materialized);
+  }
+
+  @Override
+  public RowFacts facts(Function<RelNode, RowFacts> ofInput) {
+    return ofInput.apply(getInput());
   }
 
   @Override

@@ -18,6 +18,7 @@ import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -89,6 +90,7 @@ public final class FragmentPlanner {
   }
 
   private PhysicalPlan gather(PhysicalPlan fragment, Placement source) {
+    Rule.SHARD_FRAGMENT.count();
     return broadcasts.before(FragmentBuilder.gather(fragment, source.routes(), context));
   }
 

@@ -7,9 +7,11 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,8 +60,9 @@ final class RoundPlanner {
    * @param keyCount how many leading keys the sources are ordered by
    * @param whole the ordinary plan
    */
-  @Nullable PhysicalPlan ifCheaper(Sort sort, OrderTrace trace, int keyCount, PhysicalPlan whole) {
-    List<SortKey> order = order(sort);
+  @Nullable PhysicalPlan ifCheaper(
+      Rule rule, Sort sort, OrderTrace trace, int keyCount, PhysicalPlan whole) {
+    List<SortKey> order = RowOrder.keys(sort);
     List<SourcePlanner> sources = sources(trace, keyCount, order);
     List<AdaptivePlan.OrderedSource> planned = sources.stream().map(this::source).toList();
     boolean searches = sources.stream().anyMatch(source -> source.search() != null);
@@ -88,7 +91,7 @@ final class RoundPlanner {
     PhysicalPlan body = planning.apply(trace.replaced(prefixes));
     roundCost += costs.of(body);
     double gain = wholeCost / roundCost;
-    if (gain < MIN_GAIN && !(searches && roundCost < CHEAP_ROUND)) {
+    if (gain < MIN_GAIN && !(searches && roundCost < CHEAP_ROUND) && !rule.isForced()) {
       return null;
     }
     long maxRows =
@@ -155,10 +158,6 @@ final class RoundPlanner {
     return trace.sources().stream()
         .map(source -> new SourcePlanner(source, order.subList(0, keyCount), lowering, planning))
         .toList();
-  }
-
-  static List<SortKey> order(Sort sort) {
-    return sort.getCollation().getFieldCollations().stream().map(RelLowering::sortKey).toList();
   }
 
   private static double count(@Nullable RexNode clause) {

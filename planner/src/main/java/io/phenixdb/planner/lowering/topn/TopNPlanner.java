@@ -1,6 +1,5 @@
 package io.phenixdb.planner.lowering.topn;
 
-import static io.phenixdb.planner.lowering.topn.RoundPlanner.order;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
@@ -14,12 +13,15 @@ import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
+import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.rule.VolatileCalls;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.math.BigDecimal;
 import java.util.List;
@@ -76,7 +78,7 @@ public final class TopNPlanner {
 
   /** The physical plan of a normalized query. */
   public PhysicalPlan plan(RelNode query) {
-    return lowered(lowering.context().rewrites() ? rewritten(query) : query);
+    return lowered(rewritten(query));
   }
 
   /** A query of which only one row is read, with that row goal if it has joins or groups. */
@@ -99,9 +101,13 @@ public final class TopNPlanner {
     RelNode rel = inputs.equals(given.getInputs()) ? given : Plans.replaced(given, inputs);
     PhysicalPlan plan =
         rel instanceof Sort sort && sort.fetch != null && canRepeat(sort)
-            ? sort.getCollation().getKeys().isEmpty() ? inAnyOrder(sort) : inOrder(sort)
+            ? sort.getCollation().getKeys().isEmpty()
+                ? Rule.LIMIT_IN_INDEX_ORDER.attempt(() -> inAnyOrder(sort))
+                : inOrder(sort)
             : null;
-    return plan == null ? rel : new LoweredRel(rel, plan, plan.notes().estimatedRows());
+    return plan == null
+        ? rel
+        : new LoweredRel(rel, OperatorFacts.claimed(plan, rel), plan.notes().estimatedRows());
   }
 
   /** Whether a plan can be run several times, at a cost that can be estimated. */
@@ -148,12 +154,15 @@ public final class TopNPlanner {
     }
     for (int column = 0; column < rows.getRowType().getFieldCount(); column++) {
       Sort sort = LogicalSort.create(rows, RelCollations.of(column), limit.offset, limit.fetch);
-      OrderTrace trace = new OrderTrace(rows, order(sort));
-      if (rounds.sources(trace, 1, order(sort)).stream().allMatch(SourcePlanner::hasIndex)) {
+      OrderTrace trace = new OrderTrace(rows, RowOrder.keys(sort));
+      if (rounds.sources(trace, 1, RowOrder.keys(sort)).stream()
+          .allMatch(SourcePlanner::hasIndex)) {
         PhysicalPlan whole =
             lowered(LogicalSort.create(rows, RelCollations.EMPTY, limit.offset, limit.fetch));
         PhysicalPlan first =
-            costs.of(whole) < CHEAP_QUERY ? null : rounds.ifCheaper(sort, trace, 1, whole);
+            costs.of(whole) < CHEAP_QUERY && !Rule.LIMIT_IN_INDEX_ORDER.isForced()
+                ? null
+                : rounds.ifCheaper(Rule.LIMIT_IN_INDEX_ORDER, sort, trace, 1, whole);
         return first == null || rows.equals(limit.getInput())
             ? first
             : lowering.lower(
@@ -172,23 +181,39 @@ public final class TopNPlanner {
   }
 
   private @Nullable PhysicalPlan inOrder(Sort sort) {
-    Sort completed = QueryDimensions.completed(sort);
-    if (!completed.equals(sort)) {
-      PhysicalPlan whole = lowered(sort);
-      PhysicalPlan plan = requireNonNullElseGet(guarded(completed), () -> lowered(completed));
-      if (canSearch(plan) && !canSearch(whole)) {
-        return lowering.context().exactSearch() ? keptExact(sort, whole) : plan;
-      }
+    if (Rule.QUERY_DIMENSION.attempt(() -> withDimensions(sort)) instanceof PhysicalPlan plan) {
+      return plan;
     }
     return guarded(sort);
   }
 
+  /** Null unless the dimension of a query vector lets an index serve the sort. */
+  private @Nullable PhysicalPlan withDimensions(Sort sort) {
+    Sort completed = QueryDimensions.completed(sort);
+    if (completed.equals(sort)) {
+      return null;
+    }
+    PhysicalPlan whole = lowered(sort);
+    PhysicalPlan plan = requireNonNullElseGet(guarded(completed), () -> lowered(completed));
+    if (!canSearch(plan) || canSearch(whole)) {
+      return null;
+    }
+    return lowering.context().exactSearch() ? keptExact(sort, whole) : plan;
+  }
+
   private @Nullable PhysicalPlan guarded(Sort sort) {
+    return Rule.SEARCH_ARGUMENT.attempt(() -> underAssumptions(sort)) instanceof PhysicalPlan plan
+        ? plan
+        : incremental(sort);
+  }
+
+  /** Null if no assumption about parameters is needed. */
+  private @Nullable PhysicalPlan underAssumptions(Sort sort) {
     SearchArguments arguments = new SearchArguments(sort.getCluster().getRexBuilder());
     Sort unified = arguments.unified(sort);
     RexNode assumption = arguments.assumption();
     if (assumption == null || (!arguments.hasWeights() && isWithoutThreshold(unified))) {
-      return incremental(sort);
+      return null;
     }
     PhysicalPlan body = cheapest(unified);
     return new AdaptivePlan.Guard(
@@ -209,7 +234,7 @@ public final class TopNPlanner {
 
   /** Null if the sort is left as it is. */
   private @Nullable PhysicalPlan incremental(Sort sort) {
-    List<SortKey> order = order(sort);
+    List<SortKey> order = RowOrder.keys(sort);
     OrderTrace trace = new OrderTrace(sort.getInput(), order);
     List<SourcePlanner> sources = rounds.sources(trace, 1, order);
     if (sources.stream().anyMatch(source -> source.search() != null)) {
@@ -218,29 +243,34 @@ public final class TopNPlanner {
     if (trace.isOfOneTable() || sources.stream().noneMatch(SourcePlanner::hasIndex)) {
       return restated(sort, trace);
     }
-    return lowered(sort) instanceof PhysicalPlan.Sort whole
-        ? rounds.ifCheaper(sort, trace, trace.keyCount(), whole)
-        : null;
+    return Rule.INCREMENTAL_TOP_N.attempt(() ->
+        lowered(sort) instanceof PhysicalPlan.Sort whole
+            ? rounds.ifCheaper(Rule.INCREMENTAL_TOP_N, sort, trace, trace.keyCount(), whole)
+            : null);
   }
 
   /** A search of an equivalent query, where the trace has ended above the tables. Else null. */
   private @Nullable PhysicalPlan restated(Sort sort, OrderTrace trace) {
     if (QueryRow.lateral(sort, trace) instanceof Correlate join) {
-      PhysicalPlan whole = lowered(sort);
-      boolean staysKnnJoin =
-          canSearch(whole) && (lowering.context().exactSearch() || !QueryRow.selectsRows(trace));
-      PhysicalPlan forRow = staysKnnJoin ? null : lowering.forOneRow(join, whole);
-      if (forRow == null || !canSearch(forRow)) {
-        return null;
-      }
-      return lowering.context().exactSearch() ? keptExact(sort, whole) : forRow;
+      return Rule.QUERY_ROW.attempt(() -> forQueryRow(sort, trace, join));
     }
     return searching(sort, trace.continued(ExtremeSplit::of).pastOuterJoins(optimizer::normalize));
   }
 
+  private @Nullable PhysicalPlan forQueryRow(Sort sort, OrderTrace trace, Correlate join) {
+    PhysicalPlan whole = lowered(sort);
+    boolean staysKnnJoin =
+        canSearch(whole) && (lowering.context().exactSearch() || !QueryRow.selectsRows(trace));
+    PhysicalPlan forRow = staysKnnJoin ? null : lowering.forOneRow(join, whole);
+    if (forRow == null || !canSearch(forRow)) {
+      return null;
+    }
+    return lowering.context().exactSearch() ? keptExact(sort, whole) : forRow;
+  }
+
   /** Null if no search has the order of a sort, or if it is not worth it. */
   private @Nullable PhysicalPlan searching(Sort sort, OrderTrace trace) {
-    List<SourcePlanner> sources = rounds.sources(trace, 1, order(sort));
+    List<SourcePlanner> sources = rounds.sources(trace, 1, RowOrder.keys(sort));
     SourcePlanner searched =
         sources.stream().filter(source -> source.search() != null).findFirst().orElse(null);
     if (searched == null) {
@@ -260,8 +290,13 @@ public final class TopNPlanner {
       return keptExact(sort, whole);
     }
     RankPushdown pushdown = new RankPushdown(requireNonNull(searched.rank()).call());
-    return rounds.ifCheaper(
-        sort, trace.rewritten(rows -> pushdown.rewritten(withFiltersAtTables(rows))), 1, whole);
+    return Rule.INCREMENTAL_SEARCH.attempt(() ->
+        rounds.ifCheaper(
+            Rule.INCREMENTAL_SEARCH,
+            sort,
+            trace.rewritten(rows -> pushdown.rewritten(withFiltersAtTables(rows))),
+            1,
+            whole));
   }
 
   /**

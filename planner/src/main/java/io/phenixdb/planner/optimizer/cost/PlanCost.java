@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.cost;
 
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
+import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -8,6 +9,7 @@ import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
@@ -59,10 +61,18 @@ public final class PlanCost {
       return of(apply.left()) + rows(apply.left()) * of(apply.right());
     }
     return START
-        + own(plan)
+        + own(plan) * error(plan)
         + Stream.concat(plan.inputs().stream(), SubqueryPlans.of(plan).stream())
             .mapToDouble(this::of)
             .sum();
+  }
+
+  /** The factor by which a seed falsifies the cost of an operator. */
+  private static double error(PhysicalPlan plan) {
+    Perturbation perturbation = Verification.settings().perturbation();
+    return perturbation.isActive()
+        ? perturbation.factor("cost " + plan.getClass().getSimpleName(), 1, 1, 1, 0.01, 100)
+        : 1;
   }
 
   private double own(PhysicalPlan plan) {

@@ -1,10 +1,13 @@
 package io.phenixdb.planner.optimizer.estimate;
 
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.selectivity.ConditionShare;
+import io.phenixdb.planner.plan.verification.Verification;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -52,10 +55,15 @@ public final class RowCounts extends RelMetadataQuery {
     Double known = rows.get(node);
     if (known == null) {
       Double estimate = estimate(node);
-      known = estimate == null ? 1.0 : Math.max(1, estimate);
+      known = estimate == null ? 1.0 : Math.max(1, estimate * error(node));
       rows.put(node, known);
     }
     return known;
+  }
+
+  @Override
+  public Boolean areColumnsUnique(RelNode rel, ImmutableBitSet columns, boolean ignoreNulls) {
+    return OperatorFacts.of(rel).isUnique(columns.asList());
   }
 
   /**
@@ -80,6 +88,22 @@ public final class RowCounts extends RelMetadataQuery {
     } catch (AssertionError e) {
       return RelOptPredicateList.EMPTY;
     }
+  }
+
+  /** The factor by which a seed falsifies the estimate of a filter, a join or an aggregate. */
+  private static double error(RelNode node) {
+    Perturbation perturbation = Verification.settings().perturbation();
+    if (!perturbation.isActive()) {
+      return 1;
+    }
+    String subject =
+        switch (node) {
+          case RelNode _ when AccessPath.of(node) instanceof AccessPath path ->
+              path.filter() == null ? null : "filter of " + path.table().name();
+          case Filter _, Join _, Aggregate _ -> node.getRelTypeName();
+          default -> null;
+        };
+    return subject == null ? 1 : perturbation.factor(subject, 1, 1, 1, 1e-6, 1e-3, 0.1, 10);
   }
 
   private @Nullable Double estimate(RelNode node) {

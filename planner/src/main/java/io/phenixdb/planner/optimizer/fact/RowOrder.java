@@ -4,6 +4,10 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.plan.physical.SortKey;
+import java.util.List;
+import org.apache.calcite.rel.RelCollation;
+import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -14,7 +18,6 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexWindow;
 import org.apache.calcite.sql.SqlAggFunction;
-import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Which operators keep the order of a sorted subquery, and which depend on it. As in PostgreSQL,
@@ -103,9 +106,28 @@ public final class RowOrder {
   }
 
   private static boolean isTotal(Sort sort) {
-    ImmutableBitSet keys = ImmutableBitSet.of(sort.getCollation().getKeys());
-    return Boolean.TRUE.equals(
-        sort.getCluster().getMetadataQuery().areColumnsUnique(sort.getInput(), keys));
+    return OperatorFacts.of(sort.getInput()).isUnique(sort.getCollation().getKeys());
+  }
+
+  /** The keys of a sort, each with an explicit position of NULL. */
+  public static List<SortKey> keys(Sort sort) {
+    return keys(sort.getCollation());
+  }
+
+  /** The same for any collation. */
+  public static List<SortKey> keys(RelCollation collation) {
+    return collation.getFieldCollations().stream().map(RowOrder::key).toList();
+  }
+
+  private static SortKey key(RelFieldCollation collation) {
+    boolean descending = collation.getDirection().isDescending();
+    boolean nullsFirst =
+        switch (collation.nullDirection) {
+          case FIRST -> true;
+          case LAST -> false;
+          case UNSPECIFIED -> descending;
+        };
+    return new SortKey(collation.getFieldIndex(), descending, nullsFirst);
   }
 
   private static boolean isSensitive(SqlAggFunction aggregate) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.joinorder;
 
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +56,11 @@ public final class JoinReordering {
     JoinTree best = new JoinOrderSearch(graph, cost).search();
     double gain = best.cost() / Math.max(1, asWritten(rel, reader.written(), cost).cost());
     // The cost of the written order assumes that each condition stands as low as it can.
-    if (gain >= CLEAR_GAIN && !inputsChanged && !filtered && !reader.hasLateCondition()) {
+    if (gain >= CLEAR_GAIN
+        && !inputsChanged
+        && !filtered
+        && !reader.hasLateCondition()
+        && !Rule.JOIN_ORDER.isForced()) {
       return rel;
     }
     return projected(new JoinTreeBuilder(graph, fields).build(best), fields, rel.getRowType());

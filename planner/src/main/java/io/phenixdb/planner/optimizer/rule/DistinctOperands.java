@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.List;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -30,11 +31,12 @@ final class DistinctOperands extends RelHomogeneousShuttle {
   private static RelNode reduced(RelNode input) {
     RelMetadataQuery estimates = input.getCluster().getMetadataQuery();
     double rows = estimates.getRowCount(input);
-    if (rows < MIN_ROWS) {
+    boolean forced = Rule.DISTINCT_OPERAND.isForced();
+    if (rows < MIN_ROWS && !forced) {
       return input;
     }
     ImmutableBitSet all = ImmutableBitSet.range(input.getRowType().getFieldCount());
     RelNode distinct = LogicalAggregate.create(input, List.of(), all, null, List.of());
-    return estimates.getRowCount(distinct) * MIN_REDUCTION <= rows ? distinct : input;
+    return forced || estimates.getRowCount(distinct) * MIN_REDUCTION <= rows ? distinct : input;
   }
 }

@@ -8,6 +8,7 @@ import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -83,7 +84,7 @@ final class EagerAggregation extends RelHomogeneousShuttle {
         && isPlain(join.getCondition())) {
       for (int side = 0; side < 2; side++) {
         Candidate candidate = new Candidate(aggregate, columns, join, side);
-        if (candidate.isValid() && candidate.pays()) {
+        if (candidate.isValid() && (Rule.EAGER_AGGREGATION.isForced() || candidate.pays())) {
           return candidate.rewritten();
         }
       }

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import java.util.ArrayList;
@@ -138,8 +140,7 @@ final class ExplicitOrders {
 
   /** Null if a left row may get several partners: the keys do not order those. */
   private static @Nullable Keyed joined(Correlate join, Keyed left) {
-    Double most = join.getCluster().getMetadataQuery().getMaxRowCount(join.getRight());
-    if (most == null || most > 1) {
+    if (!OperatorFacts.of(join.getRight()).hasAtMostOneRow()) {
       return null;
     }
     RelNode rows = join.copy(join.getTraitSet(), List.of(left.rows(), join.getRight()));

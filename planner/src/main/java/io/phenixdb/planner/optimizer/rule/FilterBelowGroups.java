@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.fact.EqualValues;
+import io.phenixdb.planner.optimizer.pass.RuleCall;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;

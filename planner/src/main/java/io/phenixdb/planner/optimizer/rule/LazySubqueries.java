@@ -12,6 +12,7 @@ import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.fact.Failure;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableSet;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -108,7 +110,7 @@ final class OnlyRows extends RelHomogeneousShuttle {
       if (subquery.getKind() != SqlKind.SCALAR_QUERY
           || read.isEmpty()
           || !own.containsAll(read)
-          || hasOneRow(subquery.rel)) {
+          || OperatorFacts.of(subquery.rel).hasAtMostOneRow()) {
         return subquery;
       }
       RexBuilder rex = joined.getCluster().getRexBuilder();
@@ -133,11 +135,6 @@ final class OnlyRows extends RelHomogeneousShuttle {
               rex.makeInputRef(joined, width),
               rex.makeInputRef(joined, width + 1),
               rex.makeInputRef(joined, columns.nth(0))));
-    }
-
-    private static boolean hasOneRow(RelNode query) {
-      return Boolean.TRUE.equals(
-          query.getCluster().getMetadataQuery().areColumnsUnique(query, ImmutableBitSet.of()));
     }
   }
 }

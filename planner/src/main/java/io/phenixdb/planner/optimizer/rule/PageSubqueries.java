@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -10,6 +10,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -109,7 +110,7 @@ public final class PerRowJoin extends SingleRel {
       return null;
     }
     PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
-    if (Decorrelation.needsStoredLeft(join)) {
+    if (Decorrelation.needsStoredLeft(join) || Rule.PER_ROW_JOIN.isForced()) {
       return candidate;
     }
     if (tables(join.getRight())

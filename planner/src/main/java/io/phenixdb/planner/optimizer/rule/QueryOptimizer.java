@@ -14,7 +14,13 @@ import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.text.MatchedColumns;
 import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
+import io.phenixdb.planner.optimizer.pass.Passes;
+import io.phenixdb.planner.optimizer.pass.Rewrite;
+import io.phenixdb.planner.optimizer.pass.Rules;
+import io.phenixdb.planner.optimizer.pass.TreeRewriter;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.Contexts;
@@ -74,8 +80,15 @@ public final class QueryOptimizer {
               join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
           .toRule();
 
+  private static final Rewrite FILTER_BELOW_PROJECT =
+      new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE);
+  private static final Rewrite MERGE_FILTERS =
+      new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE);
+  private static final Rewrite REMOVE_PROJECT =
+      new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE);
+
   private final PlanningContext context;
-  private final List<RelOptRule> graphRules;
+  private final List<Rewrite> graphRules;
   private final PlanLowering lowering;
   private final UnaryOperator<RelNode> pushdown;
 
@@ -86,7 +99,7 @@ public final class QueryOptimizer {
    * @param pushdown hands the parts that foreign servers compute over to them
    */
   public QueryOptimizer(
-      PlanLowering lowering, List<RelOptRule> graphRules, UnaryOperator<RelNode> pushdown) {
+      PlanLowering lowering, List<Rewrite> graphRules, UnaryOperator<RelNode> pushdown) {
     this.context = lowering.context();
     this.lowering = lowering;
     this.graphRules = List.copyOf(graphRules);
@@ -95,15 +108,17 @@ public final class QueryOptimizer {
 
   /** Steps 1 to 3, which do not depend on costs. */
   public RelNode normalize(RelNode query) {
-    RelNode rel = decorrelated(KeptOrder.of(query), UNMERGED.create(query.getCluster(), null));
-    if (!context.rewrites()) {
-      return rel;
-    }
-    rel = pushDown(rel.accept(new CommonFactors()));
-    rel = rel.accept(new EmptyBranches());
-    RelNode implied = rel.accept(new ImpliedFilters()).accept(new NullRejectingJoins());
+    RelNode rel = Passes.run(Rule.UNUSED_SORT, query, KeptOrder::of);
+    rel = decorrelated(rel, UNMERGED.create(query.getCluster(), null));
+    rel = pushDown(Passes.visit(Rule.COMMON_FACTOR, rel, new CommonFactors()));
+    rel = Passes.visit(Rule.EMPTY_BRANCH, rel, new EmptyBranches());
+    RelNode implied = Passes.visit(Rule.IMPLIED_FILTER, rel, new ImpliedFilters());
+    implied = Passes.visit(Rule.NULL_REJECTING_JOIN, implied, new NullRejectingJoins());
     rel = implied.equals(rel) ? rel : pushDown(implied);
-    return Rules.apply(pruned(rel), new FirstPlacesRule(), new RowNumberLimitRule());
+    return Rules.apply(
+        pruned(rel),
+        new Rewrite(Rule.FIRST_PLACES, new FirstPlacesRule()),
+        new Rewrite(Rule.ROW_NUMBER_LIMIT, new RowNumberLimitRule()));
   }
 
   /** A plan without the columns that nothing reads. */
@@ -112,70 +127,105 @@ public final class QueryOptimizer {
     RelNode rel =
         Plans.has(plan, Correlate.class)
             ? plan
-            : new ColumnPruner(UNMERGED.create(plan.getCluster(), null)).trim(plan);
-    return TreeRewriter.apply(rel, CoreRules.FILTER_PROJECT_TRANSPOSE, CoreRules.PROJECT_REMOVE);
+            : Passes.run(
+                Rule.PRUNE_COLUMNS,
+                plan,
+                new ColumnPruner(UNMERGED.create(plan.getCluster(), null))::trim);
+    return TreeRewriter.apply(rel, FILTER_BELOW_PROJECT, REMOVE_PROJECT);
   }
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
   public RelNode optimize(RelNode plan) {
-    if (!context.rewrites()) {
-      return SegmentScans.gather(pushdown.apply(Rules.apply(plan, graphRules)));
-    }
-    RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
-    RelNode rel = Rules.apply(plan, new VectorTopKRule(lowering), new VectorRangeRule(context));
-    rel = Rules.apply(rel, new TextTopKRule(context), new TextMatchRule(context));
-    rel = Rules.apply(rel, SEARCH_PROJECT_MERGE, new SearchedColumnsRule());
-    rel = Rules.apply(rel, graphRules);
+    RelNode rel = Rules.apply(withSearches(plan), graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
-    rel = new GraphTrimmer(builder).trimGraphs(rel);
-    rel = rel.accept(new DistinctOperands());
-    rel = new JoinReordering().reorder(rel).accept(new WantedGroups()).accept(new WantedPaths());
-    return SegmentScans.gather(pushdown.apply(rel).accept(new EagerAggregation()));
+    rel =
+        Passes.run(
+            Rule.PRUNE_GRAPH_COLUMNS,
+            rel,
+            new GraphTrimmer(UNMERGED.create(plan.getCluster(), null))::trimGraphs);
+    rel = Passes.visit(Rule.DISTINCT_OPERAND, rel, new DistinctOperands());
+    rel = Passes.run(Rule.JOIN_ORDER, rel, new JoinReordering()::reorder);
+    rel = Passes.visit(Rule.WANTED_GROUPS, rel, new WantedGroups());
+    rel = Passes.visit(Rule.WANTED_PATHS, rel, new WantedPaths());
+    rel = Passes.run(Rule.FOREIGN_PUSHDOWN, rel, pushdown);
+    return SegmentScans.gather(Passes.visit(Rule.EAGER_AGGREGATION, rel, new EagerAggregation()));
   }
 
-  /** Subqueries as joins: what every query needs. */
+  private RelNode withSearches(RelNode plan) {
+    RelNode rel =
+        Rules.apply(
+            plan,
+            new Rewrite(Rule.VECTOR_TOP_K, new VectorTopKRule(lowering)),
+            new Rewrite(Rule.VECTOR_RANGE, new VectorRangeRule(context)));
+    rel =
+        Rules.apply(
+            rel,
+            new Rewrite(Rule.TEXT_TOP_K, new TextTopKRule(context)),
+            new Rewrite(Rule.TEXT_MATCH, new TextMatchRule(context)));
+    return Rules.apply(
+        rel,
+        new Rewrite(Rule.MERGE_PROJECTS, SEARCH_PROJECT_MERGE),
+        new Rewrite(Rule.SEARCHED_COLUMNS, new SearchedColumnsRule()));
+  }
+
+  /** Turns subqueries into lateral joins, and those into ordinary joins where that is valid. */
   private RelNode decorrelated(RelNode plan, RelBuilder builder) {
     RelNode rel =
         NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
     // Of two filters that read one outer row the decorrelator would forget that it is one.
-    rel = Rules.apply(rel, JOIN_PUSH_EXPRESSIONS, CoreRules.FILTER_MERGE);
-    // A search for each outer row is made for those alone that a condition leaves.
-    rel = Rules.apply(rel, CoreRules.FILTER_CORRELATE);
-    rel = Rules.apply(rel, new NearestNeighborJoinRule(context, true));
+    rel = Rules.apply(rel, new Rewrite(Rule.JOIN_EXPRESSION, JOIN_PUSH_EXPRESSIONS), MERGE_FILTERS);
     if (!Plans.has(rel, Correlate.class)) {
       return rel;
     }
-    rel = context.rewrites() ? PerRowJoin.extracted(rel, lowering) : rel;
-    rel = Rules.apply(rel, new NearestNeighborJoinRule(context, false));
-    rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(rel)));
+    // A search for each outer row is made for those alone that a condition leaves.
+    rel = Rules.apply(rel, new Rewrite(Rule.FILTER_BELOW_LATERAL_JOIN, CoreRules.FILTER_CORRELATE));
+    rel =
+        Rules.apply(
+            rel,
+            new Rewrite(Rule.NEAREST_NEIGHBOR_JOIN, new NearestNeighborJoinRule(context, true)));
+    rel = Passes.run(Rule.PER_ROW_JOIN, rel, each -> PerRowJoin.extracted(each, lowering));
+    rel =
+        Rules.apply(
+            rel,
+            new Rewrite(Rule.NEAREST_NEIGHBOR_JOIN, new NearestNeighborJoinRule(context, false)));
+    return Passes.run(Rule.DECORRELATION, rel, each -> withoutLateralJoins(each, builder));
+  }
+
+  private static RelNode withoutLateralJoins(RelNode plan, RelBuilder builder) {
+    if (!Plans.has(plan, Correlate.class)) {
+      return plan;
+    }
+    RelNode rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(plan)));
     rel = new LateralJoins(builder).decorrelated(rel);
     return PlacedScan.replaced(OrderedAggregates.reveal(AggregateColumns.reveal(rel)));
   }
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
-    RelNode rel =
-        new NestedQueries(query -> preparedWithSubqueries(query, builder))
-            .rewritten(ExplicitOrders.of(plan));
-    rel = Rules.apply(rel, new SemiJoinRule()).accept(new PassedValues());
+    RelNode rel = Passes.run(Rule.EXPLICIT_ORDER, plan, ExplicitOrders::of);
+    rel = new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(rel);
+    rel = Rules.apply(rel, new Rewrite(Rule.SEMI_JOIN, new SemiJoinRule()));
+    rel = Passes.visit(Rule.PASSED_VALUE, rel, new PassedValues());
     return Rules.apply(
-        OnlyRows.checked(rel, builder),
-        CoreRules.FILTER_SUB_QUERY_TO_CORRELATE,
-        CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE,
-        CoreRules.JOIN_SUB_QUERY_TO_CORRELATE);
+        Passes.run(Rule.ONLY_ROW, rel, each -> OnlyRows.checked(each, builder)),
+        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.FILTER_SUB_QUERY_TO_CORRELATE),
+        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE),
+        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.JOIN_SUB_QUERY_TO_CORRELATE));
   }
 
   private RelNode prepared(RelNode query, RelBuilder builder) {
-    return VolatileBarrier.placed(query.accept(new MatchedColumns(context.catalog())))
-        .accept(new SimplifiedConditions())
-        .accept(new ConstantGroups(builder));
+    RelNode rel = Passes.visit(Rule.MATCHED_COLUMN, query, new MatchedColumns(context.catalog()));
+    rel = Passes.run(Rule.VOLATILE_BARRIER, rel, VolatileBarrier::placed);
+    rel = Passes.visit(Rule.SIMPLIFY_CONDITION, rel, new SimplifiedConditions());
+    return Passes.visit(Rule.CONSTANT_GROUP, rel, new ConstantGroups(builder));
   }
 
   private RelNode preparedWithSubqueries(RelNode query, RelBuilder builder) {
-    return prepared(query.accept(new GuardedSubqueries()), builder)
-        .accept(new JoinSubqueries())
-        .accept(new LateralAggregates())
-        .accept(new OperandSubqueries())
-        .accept(new RowMembership());
+    RelNode rel =
+        prepared(Passes.visit(Rule.GUARDED_SUBQUERY, query, new GuardedSubqueries()), builder);
+    rel = Passes.visit(Rule.JOIN_SUBQUERY, rel, new JoinSubqueries());
+    rel = Passes.visit(Rule.LATERAL_AGGREGATE, rel, new LateralAggregates());
+    rel = Passes.visit(Rule.OPERAND_SUBQUERY, rel, new OperandSubqueries());
+    return Passes.visit(Rule.ROW_MEMBERSHIP, rel, new RowMembership());
   }
 
   private static boolean computes(Join join) {
@@ -188,15 +238,15 @@ public final class QueryOptimizer {
   private static RelNode pushDown(RelNode plan) {
     return TreeRewriter.apply(
         plan,
-        CoreRules.FILTER_INTO_JOIN,
-        CoreRules.JOIN_CONDITION_PUSH,
-        CoreRules.FILTER_PROJECT_TRANSPOSE,
-        new FilterPushdownRule(),
-        new FilterBelowGroups(),
-        CoreRules.FILTER_MERGE,
-        CoreRules.PROJECT_MERGE,
-        CoreRules.PROJECT_REMOVE,
-        CoreRules.AGGREGATE_REMOVE,
-        CoreRules.UNION_MERGE);
+        new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
+        new Rewrite(Rule.JOIN_CONDITION_PUSHDOWN, CoreRules.JOIN_CONDITION_PUSH),
+        FILTER_BELOW_PROJECT,
+        new Rewrite(Rule.FILTER_PUSHDOWN, new FilterPushdownRule()),
+        new Rewrite(Rule.FILTER_BELOW_GROUPS, new FilterBelowGroups()),
+        MERGE_FILTERS,
+        new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
+        REMOVE_PROJECT,
+        new Rewrite(Rule.REMOVE_AGGREGATE, CoreRules.AGGREGATE_REMOVE),
+        new Rewrite(Rule.MERGE_UNIONS, CoreRules.UNION_MERGE));
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.plan.physical.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,9 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.RowFacts;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelTraitSet;
@@ -64,6 +66,11 @@ public final class VolatileBarrier extends SingleRel implements PhenixRel {
   @Override
   public RelNode copy(RelTraitSet traits, List<RelNode> inputs) {
     return new VolatileBarrier(inputs.getFirst(), volatileColumns);
+  }
+
+  @Override
+  public RowFacts facts(Function<RelNode, RowFacts> ofInput) {
+    return ofInput.apply(getInput());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.operator.TypedOperator;
 import io.phenixdb.planner.logical.operator.VolatileOperator;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;

@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -155,7 +156,8 @@ final class WantedGroups extends RelHomogeneousShuttle {
   private static RelNode withSemiJoin(RelNode rel, RelNode wanting, List<Equality> keys) {
     RelNode input = rel.getInput(0);
     RelMetadataQuery estimates = rel.getCluster().getMetadataQuery();
-    if (keys.isEmpty() || estimates.getRowCount(input) < WORTH_ROWS) {
+    boolean forced = Rule.WANTED_GROUPS.isForced();
+    if (keys.isEmpty() || (!forced && estimates.getRowCount(input) < WORTH_ROWS)) {
       return rel;
     }
     List<Integer> fields = keys.stream().map(Equality::wanted).toList();
@@ -163,7 +165,9 @@ final class WantedGroups extends RelHomogeneousShuttle {
         LogicalAggregate.create(input, List.of(), ImmutableBitSet.of(fields), null, List.of());
     // The groups may be many because of other columns, while every value of the keys is wanted.
     double most =
-        Math.min(estimates.getRowCount(rel) / FEWER, estimates.getRowCount(keyValues) / 2);
+        forced
+            ? Double.MAX_VALUE
+            : Math.min(estimates.getRowCount(rel) / FEWER, estimates.getRowCount(keyValues) / 2);
     Source source = Source.of(wanting, keys.stream().map(Equality::wanting).toList(), most);
     if (source == null) {
       return rel;

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.pgm.PathExpandRel;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -57,7 +58,8 @@ final class WantedPaths extends RelHomogeneousShuttle {
     }
     RelNode starts = paths.getInput();
     RelMetadataQuery estimates = join.getCluster().getMetadataQuery();
-    if (estimates.getRowCount(wanting) * FEWER > estimates.getRowCount(starts)) {
+    if (estimates.getRowCount(wanting) * FEWER > estimates.getRowCount(starts)
+        && !Rule.WANTED_PATHS.isForced()) {
       return null;
     }
     // The join's fields among the columns of the starts, the wanting rows and the paths.

@@ -7,4 +7,9 @@ public record PlanColumn(String name, DataType type, boolean nullable) {
   public PlanColumn {
     type = type.uncollated();
   }
+
+  /** The column as an outer join returns it. */
+  public PlanColumn orNull() {
+    return new PlanColumn(name, type, true);
+  }
 }

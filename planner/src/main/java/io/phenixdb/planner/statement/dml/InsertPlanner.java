@@ -225,9 +225,10 @@ final class InsertPlanner {
         rows, tableColumns(), new PlanNotes(rows.size(), rows.size(), List.of()));
   }
 
+  /** Any of them may be NULL until the constraints have been checked. */
   private List<PlanColumn> tableColumns() {
     return target.definition().columns().stream()
-        .map(column -> new PlanColumn(column.name(), column.type(), column.nullable()))
+        .map(column -> new PlanColumn(column.name(), column.type(), true))
         .toList();
   }
 

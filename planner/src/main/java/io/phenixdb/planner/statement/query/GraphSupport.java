@@ -1,9 +1,9 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import java.util.List;
-import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -14,5 +14,5 @@ public interface GraphSupport {
   SqlNode rewrite(SqlNode statement, PlanningContext context, QueryPlanning queries);
 
   /** The rules of the graph adapter. */
-  List<RelOptRule> rules(PlanningContext context);
+  List<Rewrite> rules(PlanningContext context);
 }

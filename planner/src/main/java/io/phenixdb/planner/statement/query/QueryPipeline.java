@@ -6,11 +6,14 @@ import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.lowering.topn.TopNPlanner;
 import io.phenixdb.planner.optimizer.adapter.jdbc.Pushdown;
 import io.phenixdb.planner.optimizer.adapter.rpi.KeptVectors;
+import io.phenixdb.planner.optimizer.fact.OperatorFacts;
+import io.phenixdb.planner.optimizer.pass.Passes;
 import io.phenixdb.planner.optimizer.rule.LazySubqueries;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.Map;
 import java.util.function.Function;
@@ -52,16 +55,18 @@ final class QueryPipeline {
     if (services.substitute() instanceof QuerySubstitute substitute) {
       return substitute.plan(query, lowering());
     }
-    RelNode rel = withSubqueryParameters(LazySubqueries.rewritten(query, subqueries));
+    RelNode rel =
+        Passes.run(Rule.LAZY_SUBQUERY, query, each -> LazySubqueries.rewritten(each, subqueries));
+    rel = withSubqueryParameters(rel);
     if (context.catalog().hasVectorExpressions()) {
-      rel = new KeptVectors(lowering()).rewrite(rel);
+      rel = Passes.run(Rule.KEPT_VECTOR, rel, new KeptVectors(lowering())::rewrite);
     }
-    return lowering().plan(rel);
+    return OperatorFacts.claimed(lowering().plan(rel), query);
   }
 
   /** Replaces uncorrelated subqueries by parameters, which {@link #lowering} plans. */
   RelNode withSubqueryParameters(RelNode query) {
-    return subqueries.extract(query);
+    return Passes.run(Rule.SUBQUERY_PARAMETER, query, subqueries::extract);
   }
 
   RelLowering lowering() {
@@ -77,7 +82,8 @@ final class QueryPipeline {
 
   private Expression subquery(RexSubQuery subquery) {
     return subquery.getKind() == SqlKind.EXISTS
-        ? new Expression.ExistsSubquery(plan(TopNPlanner.firstRow(subquery.rel)))
+        ? new Expression.ExistsSubquery(
+            plan(Passes.run(Rule.EXISTS_FIRST_ROW, subquery.rel, TopNPlanner::firstRow)))
         : new Expression.ScalarSubquery(
             plan(subquery.rel), TypeMapping.dataType(subquery.getType()));
   }

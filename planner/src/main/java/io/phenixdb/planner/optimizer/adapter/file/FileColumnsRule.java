@@ -2,6 +2,8 @@ package io.phenixdb.planner.optimizer.adapter.file;
 
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.convention.TableFunctionRule;
+import io.phenixdb.planner.optimizer.pass.Rewrite;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
@@ -35,18 +37,24 @@ public final class FileColumnsRule extends RelOptRule {
   }
 
   /** The rules for a file and for what may stand above it. */
-  public static List<RelOptRule> all() {
+  public static List<Rewrite> all() {
     return List.of(
-        new TableFunctionRule<>(
-            FileFunction.class,
-            (cluster, row, read, _) ->
-                new FileRel(
-                    cluster,
-                    row,
-                    read.file(),
-                    ImmutableBitSet.range(row.getFieldCount()).asList())),
-        new FileColumnsRule(Project.class, "FileColumnsRule:Project", false),
-        new FileColumnsRule(Aggregate.class, "FileColumnsRule:Aggregate", true));
+        new Rewrite(
+            Rule.TABLE_FUNCTION,
+            new TableFunctionRule<>(
+                FileFunction.class,
+                (cluster, row, read, _) ->
+                    new FileRel(
+                        cluster,
+                        row,
+                        read.file(),
+                        ImmutableBitSet.range(row.getFieldCount()).asList()))),
+        new Rewrite(
+            Rule.FILE_COLUMNS,
+            new FileColumnsRule(Project.class, "FileColumnsRule:Project", false)),
+        new Rewrite(
+            Rule.FILE_COLUMNS,
+            new FileColumnsRule(Aggregate.class, "FileColumnsRule:Aggregate", true)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.pgm;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
@@ -75,7 +76,7 @@ public final class ExpandRule extends RelOptRule {
         boolean complete =
             edges.hasOwnVertices(query)
                 && (edges.hasOtherVertices() || (above != null && above.joins(edges)));
-        if (complete && isCheap(edges, query)) {
+        if (complete && (Rule.EXPAND.isForced() || isCheap(edges, query))) {
           return rebuild(edges);
         }
       }

@@ -13,6 +13,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -64,7 +65,8 @@ final class AccessPathLowering {
   AccessPathLowering(AccessPath path, RelNode rel, PlanLowering lowering) {
     this.rel = rel;
     this.lowering = lowering;
-    KeptExpressions all = KeptExpressions.of(path, lowering);
+    KeptExpressions all =
+        Rule.KEPT_EXPRESSION.isEnabled() ? KeptExpressions.of(path, lowering) : null;
     this.implied = all == null ? Map.of() : all.impliedConditions(path.conjuncts());
     this.kept = all == null || implied.isEmpty() ? all : all.assuming(implied.keySet(), path);
     RexNode filter = path.filter();
@@ -73,6 +75,9 @@ final class AccessPathLowering {
             ? path
             : path.withFilter(
                 kept.replaced(filter, implied.keySet(), rel.getCluster().getRexBuilder()));
+    if (!implied.isEmpty() || !Objects.equals(filter, this.path.filter())) {
+      Rule.KEPT_EXPRESSION.count();
+    }
   }
 
   PhysicalPlan lower() {
@@ -115,7 +120,9 @@ final class AccessPathLowering {
     }
     List<List<IndexAccess>> alternatives = choice.alternatives();
     boolean narrow = !choice.boundColumns(match.access()).isEmpty() && isSelective();
-    if (match.complete() ? !narrow && !wanted.stopsEarly() : wanted.limit() == null) {
+    if (match.complete()
+        ? !narrow && !wanted.stopsEarly() && !Rule.INDEX_ORDER.isForced()
+        : wanted.limit() == null) {
       return null;
     }
     Output output = output(path.conjuncts(), match.keys().stream().map(SortKey::column).toList());
@@ -174,7 +181,8 @@ final class AccessPathLowering {
   /** False when the statistics show that the filter passes too many rows for an index. */
   private boolean isSelective() {
     double rows = lowering.notes(rel).estimatedRows();
-    return rows <= FEW_ROWS
+    return Rule.INDEX_SCAN.isForced()
+        || rows <= FEW_ROWS
         || rows * 2 <= path.optTable().getRowCount()
         || !path.conjuncts().stream().allMatch(this::hasStatistics);
   }
@@ -251,7 +259,7 @@ final class AccessPathLowering {
     List<KeyDefinition> keys = path.table().keys();
     for (int key = 0; key < keys.size(); key++) {
       List<Integer> columns = keys.get(key).columns();
-      if (equal.fix(columns)) {
+      if (equal.fix(columns) && Rule.KEY_LOOKUP.isEnabled()) {
         return lookup(key, null, columns, equal, "by unique key " + keys.get(key).name());
       }
     }
@@ -267,11 +275,12 @@ final class AccessPathLowering {
     }
     List<LookupIndex> indexes = indexes().stream().filter(accepted).toList();
     for (LookupIndex index : indexes) {
-      if (equal.fix(index.columns())) {
+      if (equal.fix(index.columns()) && Rule.KEY_LOOKUP.isEnabled()) {
         return lookup(-1, index, index.columns(), equal, "by " + index.description());
       }
     }
-    return new KeyListLowering(path, this, lowering).lower(rel, indexes);
+    return Rule.KEY_LIST.attempt(
+        () -> new KeyListLowering(path, this, lowering).lower(rel, indexes));
   }
 
   /** The table's indexes that are worth a lookup. */
@@ -364,6 +373,7 @@ final class AccessPathLowering {
     rest.removeAll(used);
     Output output = output(rest);
     PlanNotes notes = lowering.notes(rel, remark);
+    Rule.KEY_LOOKUP.count();
     PhysicalPlan read =
         new PhysicalPlan.KeyLookup(
             path.table(),
@@ -383,10 +393,11 @@ final class AccessPathLowering {
     Output output = output(path.conjuncts());
     PhysicalPlan.SegmentScan scan = scan(output);
     PhysicalPlan read =
-        alternatives.isEmpty()
-            ? scan
-            : new PhysicalPlan.IndexScan(scan, alternatives, null, scan.notes());
-    return narrowed(read, output, scan.notes());
+        Rule.INDEX_SCAN.attempt(() ->
+            alternatives.isEmpty()
+                ? null
+                : new PhysicalPlan.IndexScan(scan, alternatives, null, scan.notes()));
+    return narrowed(read == null ? scan : read, output, scan.notes());
   }
 
   private PhysicalPlan.SegmentScan scan(Output output) {
@@ -401,7 +412,12 @@ final class AccessPathLowering {
   }
 
   private List<PhysicalPlan.Range> ranges() {
-    return new ScanRanges(path, this, lowering, rexBuilder()).all();
+    List<PhysicalPlan.Range> ranges =
+        Rule.SKIP_BLOCKS.attempt(() -> {
+          List<PhysicalPlan.Range> all = new ScanRanges(path, this, lowering, rexBuilder()).all();
+          return all.isEmpty() ? null : all;
+        });
+    return ranges == null ? List.of() : ranges;
   }
 
   private RexBuilder rexBuilder() {

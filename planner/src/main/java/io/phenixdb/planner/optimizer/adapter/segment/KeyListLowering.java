@@ -7,6 +7,7 @@ import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
+import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.column.type.DataType;
@@ -33,7 +34,9 @@ record KeyListLowering(AccessPath path, AccessPathLowering access, PlanLowering 
     for (RexNode conjunct : path.conjuncts()) {
       KeyList list = KeyList.of(conjunct, rel.getCluster().getRexBuilder());
       if (list == null
-          || list.values().size() * AccessPathLowering.ROWS_A_LOOKUP > path.optTable().getRowCount()
+          || (list.values().size() * AccessPathLowering.ROWS_A_LOOKUP
+                  > path.optTable().getRowCount()
+              && !Rule.KEY_LIST.isForced())
           || !comparable(list)) {
         continue;
       }

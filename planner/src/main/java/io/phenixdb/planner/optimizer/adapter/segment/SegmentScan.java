@@ -4,13 +4,17 @@ import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.table.Scans;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.RowFacts;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
@@ -77,6 +81,12 @@ public final class SegmentScan extends AbstractRelNode implements PhenixRel {
         .item("columns", path.columns())
         .itemIf("filter", path.filter(), path.filter() != null)
         .item("tiers", path.tiers());
+  }
+
+  @Override
+  public RowFacts facts(Function<RelNode, RowFacts> ofInput) {
+    return Scans.facts(path.optTable())
+        .projected(path.columns().stream().map(path::field).toList());
   }
 
   @Override

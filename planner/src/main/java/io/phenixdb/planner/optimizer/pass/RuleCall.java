@@ -1,6 +1,5 @@
-package io.phenixdb.planner.optimizer.rule;
+package io.phenixdb.planner.optimizer.pass;
 
-import io.phenixdb.parser.error.CancelPoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,7 @@ import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 
 /** A call of a rule on a plain tree of operators, outside of Calcite's planners. */
-final class RuleCall extends RelOptRuleCall {
+public final class RuleCall extends RelOptRuleCall {
   private @Nullable RelNode result;
 
   private RuleCall(RelOptRule rule, List<RelNode> matched) {
@@ -25,15 +24,19 @@ final class RuleCall extends RelOptRuleCall {
   }
 
   /** What the first rule that changes a node makes of it, or null. */
-  static @Nullable RelNode firstResult(List<RelOptRule> rules, RelNode rel) {
-    CancelPoint.check();
+  public static @Nullable RelNode firstResult(List<RelOptRule> rules, RelNode rel) {
     for (RelOptRule rule : rules) {
-      RelNode result = rule.getOperand().matches(rel) ? result(rule, rel) : null;
-      if (result != null && !result.deepEquals(rel)) {
+      if (changed(rule, rel) instanceof RelNode result) {
         return result;
       }
     }
     return null;
+  }
+
+  /** What a rule makes of a node; null if it does not change it. */
+  static @Nullable RelNode changed(RelOptRule rule, RelNode rel) {
+    RelNode result = rule.getOperand().matches(rel) ? result(rule, rel) : null;
+    return result == null || result.deepEquals(rel) ? null : result;
   }
 
   private static @Nullable RelNode result(RelOptRule rule, RelNode rel) {

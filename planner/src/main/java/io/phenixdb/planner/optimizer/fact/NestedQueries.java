@@ -1,4 +1,4 @@
-package io.phenixdb.planner.optimizer.rule;
+package io.phenixdb.planner.optimizer.fact;
 
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.function.Predicate;
@@ -11,15 +11,15 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
 /** Rewrites a plan and the plans of all subqueries in its expressions, the innermost first. */
-record NestedQueries(UnaryOperator<RelNode> rewrite) {
+public record NestedQueries(UnaryOperator<RelNode> rewrite) {
 
   /** Whether a plan has a lateral join, or a subquery in an expression. */
-  static boolean areIn(RelNode rel) {
+  public static boolean areIn(RelNode rel) {
     return areAt(rel) || rel.getInputs().stream().anyMatch(NestedQueries::areIn);
   }
 
   /** The same for one operator, without its inputs. */
-  static boolean areAt(RelNode rel) {
+  public static boolean areAt(RelNode rel) {
     boolean[] found = {rel instanceof Correlate};
     var unused =
         rel.accept(
@@ -34,7 +34,7 @@ record NestedQueries(UnaryOperator<RelNode> rewrite) {
   }
 
   /** Whether a call or a subquery anywhere in a plan passes a test. */
-  static boolean anyCall(RelNode rel, Predicate<RexCall> test) {
+  public static boolean anyCall(RelNode rel, Predicate<RexCall> test) {
     boolean[] found = {false};
     var unused =
         rel.accept(
@@ -54,7 +54,7 @@ record NestedQueries(UnaryOperator<RelNode> rewrite) {
     return found[0] || rel.getInputs().stream().anyMatch(input -> anyCall(input, test));
   }
 
-  RelNode rewritten(RelNode plan) {
+  public RelNode rewritten(RelNode plan) {
     return rewrite.apply(Rewrites.everywhere(plan, Rewrites.subqueryPlans(this::rewritten)));
   }
 }
