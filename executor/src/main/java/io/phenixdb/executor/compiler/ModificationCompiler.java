@@ -3,6 +3,7 @@ package io.phenixdb.executor.compiler;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.operator.modify.ConflictRule;
 import io.phenixdb.executor.operator.modify.DeleteModification;
 import io.phenixdb.executor.operator.modify.ForeignModification;
@@ -63,7 +64,7 @@ final class ModificationCompiler {
   }
 
   private Modification compile(ModifyPlan.OfTable plan) {
-    Operator input = plans.operator(plan.input());
+    Operator input = plans.input(plan, ReadColumns.all(plan.input()));
     RowEvaluators evaluators = evaluators(plan);
     if (plan.isOfView()) {
       return new InsteadOfModification(plan, input, evaluators);
@@ -76,7 +77,9 @@ final class ModificationCompiler {
               evaluators,
               conflict(insert.onConflict()),
               independent(insert.input(), insert.table().id()),
-              ParameterRowsCompiler.compile(insert, expressions));
+              input instanceof RowByRowOperator
+                  ? null
+                  : ParameterRowsCompiler.compile(insert, expressions));
       case ModifyPlan.Update update ->
           new UpdateModification(update, input, evaluators, readsOnce(update.input()));
       case ModifyPlan.Lock lock ->

@@ -93,6 +93,8 @@ public final class PlanCompiler implements PlanRunner {
   /** The repeated parts of the statement that is compiled; null outside of one. */
   private final @Nullable RepeatedParts repeated;
 
+  private final RowPipelines pipelines;
+
   private final Map<AdaptivePlan.Joins, SearchJoins.Group> searchGroups = new IdentityHashMap<>();
 
   private final RecentFilters recentFilters;
@@ -103,6 +105,7 @@ public final class PlanCompiler implements PlanRunner {
   /** A compiler for any number of statements, of one database. Thread-safe. */
   public PlanCompiler(ForeignServers foreignServers, Verification verification) {
     this.repeated = null;
+    this.pipelines = RowPipelines.NONE;
     this.foreignServers = foreignServers;
     this.recentFilters = new RecentFilters();
     this.verification = verification;
@@ -110,8 +113,9 @@ public final class PlanCompiler implements PlanRunner {
   }
 
   private PlanCompiler(
-      PlanCompiler ofDatabase, @Nullable RepeatedParts repeated, OptimizerSettings settings) {
-    this.repeated = repeated;
+      PlanCompiler ofDatabase, @Nullable PhysicalPlan statement, OptimizerSettings settings) {
+    this.repeated = statement == null ? null : RepeatedParts.of(statement);
+    this.pipelines = statement == null ? RowPipelines.NONE : RowPipelines.of(statement);
     this.foreignServers = ofDatabase.foreignServers;
     this.recentFilters = ofDatabase.recentFilters;
     this.verification = ofDatabase.verification;
@@ -125,7 +129,7 @@ public final class PlanCompiler implements PlanRunner {
 
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
-    return repeated == null ? new PlanCompiler(this, RepeatedParts.of(statement), settings) : this;
+    return repeated == null ? new PlanCompiler(this, statement, settings) : this;
   }
 
   /**
@@ -203,7 +207,18 @@ public final class PlanCompiler implements PlanRunner {
     return new ProfiledOperator(plan, ThreadBound.by(plan) ? (Operator) operator::open : operator);
   }
 
+  /** The rows of the only input of an operator, in the batches that it may take. */
+  Operator input(PhysicalPlan plan, ReadColumns read) {
+    PhysicalPlan source = plan.inputs().getFirst();
+    return pipelines.feeding(plan, source, operator(source, read));
+  }
+
   private Operator unmeasured(PhysicalPlan plan, ReadColumns read) {
+    if (pipelines.withFilterAbove(plan) instanceof PhysicalPlan.Filter filter) {
+      return new FilterOperator(
+          pipelines.feeding(plan, filter.input(), operator(filter.input())),
+          expressions.compile(filter.condition()));
+    }
     return switch (plan) {
       case PhysicalPlan.SegmentScan scan -> scan(scan, scan);
       case PhysicalPlan.IndexScan index -> indexScan(index);
@@ -258,7 +273,9 @@ public final class PlanCompiler implements PlanRunner {
           records.format().equals(PhysicalPlan.Records.BINARY)
               ? operator(records.input())
               : new RecordsOperator(records, operator(records.input()));
-      case PhysicalPlan.Values values -> ValuesCompiler.compile(values, expressions);
+      case PhysicalPlan.Values values ->
+          ValuesCompiler.compile(
+              values, pipelines.isByRow(values) ? 1 : Batch.TARGET_ROWS, expressions);
       case PhysicalPlan.TableFunction function ->
           new TableFunctionOperator(
               operator(function.input()),
@@ -271,11 +288,11 @@ public final class PlanCompiler implements PlanRunner {
           new FilterOperator(
               filter.input() instanceof PhysicalPlan.SystemScan scan
                   ? new CatalogLookups(expressions).scan(scan, filter.condition())
-                  : operator(filter.input(), read.below(filter)),
+                  : input(filter, read.below(filter)),
               expressions.compile(filter.condition()));
       case PhysicalPlan.Project project ->
           new ProjectOperator(
-              operator(project.input(), read.below(project)),
+              input(project, read.below(project)),
               read.of(project, typed(project.expressions(), project.columns(), expressions)));
       case PhysicalPlan.HashJoin join ->
           new CatalogLookups(expressions).join(join, hashJoin(join, read));
@@ -404,7 +421,7 @@ public final class PlanCompiler implements PlanRunner {
         evaluators.set(i, DecimalArithmetic.narrowed(evaluators.get(i)));
       }
     }
-    Operator input = operator(project.input(), ReadColumns.all(project).below(project));
+    Operator input = input(project, ReadColumns.all(project).below(project));
     boolean cheap = evaluators.stream().allMatch(Evaluator::cheap);
     return measured(project, new ProjectOperator(input, evaluators, cheap));
   }

@@ -55,16 +55,16 @@ final class ValuesCompiler {
     this.expressions = expressions;
   }
 
-  static Operator compile(PhysicalPlan.Values values, ExpressionCompiler expressions) {
+  static Operator compile(
+      PhysicalPlan.Values values, int batchRows, ExpressionCompiler expressions) {
     List<List<Expression>> all = values.rows();
     if (all.size() == 1) {
       List<Evaluator> row = PlanCompiler.typed(all.getFirst(), values.columns(), expressions);
       return new ValuesOperator(List.of(new ValuesOperator.Rows(1, row)));
     }
     List<ValuesOperator.Rows> batches = new ArrayList<>();
-    for (int first = 0; first < all.size(); first += Batch.TARGET_ROWS) {
-      List<List<Expression>> rows =
-          all.subList(first, Math.min(all.size(), first + Batch.TARGET_ROWS));
+    for (int first = 0; first < all.size(); first += batchRows) {
+      List<List<Expression>> rows = all.subList(first, Math.min(all.size(), first + batchRows));
       List<Evaluator> columns = new ArrayList<>();
       for (PlanColumn column : values.columns()) {
         columns.add(new ValuesCompiler(column, expressions).compile(rows, columns.size()));

@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.WriteCounts;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The frame of a modification: reads the input to its end before the first write, unless the
- * statement cannot meet its own rows, and undoes everything when it fails.
+ * statement cannot meet its own rows, and undoes everything when it fails. In the PostgreSQL
+ * dialect, each row of a {@link RowByRowOperator} is written before the next is computed.
  */
 public abstract sealed class Modification implements CompiledModification
     permits InsertModification,
@@ -111,7 +113,8 @@ public abstract sealed class Modification implements CompiledModification
       boolean triggered = begin(triggers);
       RowEvaluators.Output output = evaluators.output(context);
       Run run = start(context, output, writer.apply(triggers));
-      feed(run, context, streams && !triggered);
+      boolean byRow = input instanceof RowByRowOperator && context.dialect().isPostgres();
+      feed(run, context, byRow || (streams && !triggered));
       scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);

@@ -145,12 +145,19 @@ public final class UserFunctions {
       return binder.bind(binder.relations().interpreted().value(function, call), scope);
     }
     int before = make.volatileCalls();
+    int reads = binder.relations().readsOfChangedTables();
     RexNode inlined = inlined(function, result, call, scope);
+    // A subquery would not see the rows that the statement has changed so far.
+    boolean seesChanges =
+        function.isVolatile()
+            && binder.coercion().dialect().isPostgres()
+            && binder.relations().readsOfChangedTables() > reads;
     // A subquery that reads no column would run once for all rows.
-    return make.volatileCalls() > before
-            && RexUtil.SubQueryFinder.find(inlined) instanceof RexSubQuery query
-            && !algebra.isCorrelated(query.rel)
-            && isVolatile(function, call, scope)
+    return seesChanges
+            || (make.volatileCalls() > before
+                && RexUtil.SubQueryFinder.find(inlined) instanceof RexSubQuery query
+                && !algebra.isCorrelated(query.rel)
+                && isVolatile(function, call, scope))
         ? binder.bind(binder.relations().interpreted().value(function, call), scope)
         : inlined;
   }

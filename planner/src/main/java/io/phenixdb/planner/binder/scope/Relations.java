@@ -45,6 +45,9 @@ public interface Relations {
    */
   @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows);
 
+  /** How often the text bound so far reads a table that the statement changes. */
+  int readsOfChangedTables();
+
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();
 

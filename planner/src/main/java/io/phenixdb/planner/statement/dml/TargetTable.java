@@ -110,6 +110,13 @@ record TargetTable(
    */
   static TargetTable of(
       SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope, Privilege privilege) {
+    TargetTable target = find(node, alias, scope, privilege);
+    scope.noteChanged(target.definition());
+    return target;
+  }
+
+  private static TargetTable find(
+      SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope, Privilege privilege) {
     CatalogNames names = new CatalogNames(scope.context());
     ViewDefinition view =
         node instanceof SqlIdentifier name && names.findTable(name) == null

@@ -41,9 +41,11 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -80,6 +82,8 @@ final class CatalogRelations implements Relations {
 
   private @Nullable Map<String, RelNode> computedOnce;
   private int computedOnceCount;
+  private final Set<Long> changedTables = new HashSet<>();
+  private int readsOfChangedTables;
 
   /**
    * The relations of a statement.
@@ -105,6 +109,15 @@ final class CatalogRelations implements Relations {
   @Override
   public PlanningContext context() {
     return user.context();
+  }
+
+  void noteChanged(TableDefinition table) {
+    changedTables.add(table.id());
+  }
+
+  @Override
+  public int readsOfChangedTables() {
+    return readsOfChangedTables;
   }
 
   @Override
@@ -229,6 +242,7 @@ final class CatalogRelations implements Relations {
   /** The rows of a base table that a guard lets be seen, under a name. */
   BoundQuery scan(TableDefinition table, QualifiedName name, ReadGuard guard, List<RelHint> hints) {
     guard.read(table);
+    readsOfChangedTables += changedTables.contains(table.id()) ? 1 : 0;
     LogicalTableScan scan =
         table.isForeign()
             ? ForeignRelation.scan(cluster, table, context(), hints)

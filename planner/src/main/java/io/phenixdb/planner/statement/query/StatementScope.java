@@ -244,6 +244,11 @@ public final class StatementScope implements QueryPlanning {
     return relations.define(() -> new InheritedRows(relations, user).ofHeir(heir, parent));
   }
 
+  /** Notes a table that the statement changes, before its expressions are planned. */
+  public void noteChanged(TableDefinition table) {
+    relations.noteChanged(table);
+  }
+
   /** Notes that the privileges for a change were checked when it was planned. */
   public void authorize(ModifyPlan plan) {
     authorized.add(plan);

@@ -1,0 +1,126 @@
+package io.phenixdb.planner.plan.physical;
+
+import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the calls whose results depend on their order: those of sequences and of volatile routines.
+ * Operators compute one expression for a batch of rows before the next one. Where such calls can
+ * affect each other, the rows must go through all of them one at a time instead. Stateless.
+ */
+public final class CallOrder {
+  /** Stands for the sequence of a call that may use any. No object has this id. */
+  private static final long ANY = -1;
+
+  private CallOrder() {}
+
+  /** One place in a plan that reads a sequence, or changes it. */
+  private record Use(long sequenceId, boolean changes) {
+    boolean affects(Use other) {
+      return changes
+          && (sequenceId == other.sequenceId || sequenceId == ANY || other.sequenceId == ANY);
+    }
+  }
+
+  /** Whether a call in a plan can affect another one. */
+  public static boolean matters(PhysicalPlan plan) {
+    List<Use> all = new ArrayList<>();
+    collect(plan, all);
+    for (int i = 0; i < all.size(); i++) {
+      for (int j = 0; j < i; j++) {
+        if (all.get(i).affects(all.get(j)) || all.get(j).affects(all.get(i))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static void collect(PhysicalPlan plan, List<Use> uses) {
+    if (plan instanceof PhysicalPlan.Values values) {
+      // A column is computed in the order of its rows, so equal calls in it count as one.
+      for (int column = 0; column < values.columns().size(); column++) {
+        int position = column;
+        values.rows().stream()
+            .map(row -> row.get(position))
+            .filter(CallOrder::isIn)
+            .map(value -> uses(value).toList())
+            .distinct()
+            .forEach(uses::addAll);
+      }
+    } else {
+      SubqueryPlans.expressions(plan).flatMap(CallOrder::uses).forEach(uses::add);
+    }
+    plan.inputs().forEach(input -> collect(input, uses));
+  }
+
+  /** Whether an operator itself makes such a call. */
+  public static boolean isIn(PhysicalPlan operator) {
+    return SubqueryPlans.expressions(operator).anyMatch(CallOrder::isIn);
+  }
+
+  /** Whether an expression makes such a call. */
+  public static boolean isIn(@Nullable Expression expression) {
+    return has(expression, part -> useOf(part) != null);
+  }
+
+  /** Whether an operator itself calls a routine of some kind. */
+  public static boolean callsRoutine(PhysicalPlan operator, Predicate<FunctionDefinition> kind) {
+    Predicate<Expression> calls =
+        part ->
+            part instanceof Expression.Call call
+                && call.function() instanceof InterpretedFunction routine
+                && kind.test(routine.definition());
+    return SubqueryPlans.expressions(operator).anyMatch(expression -> has(expression, calls));
+  }
+
+  private static boolean has(@Nullable Expression expression, Predicate<Expression> test) {
+    if (expression == null) {
+      return false;
+    }
+    for (Expression operand : Operands.of(expression)) {
+      if (has(operand, test)) {
+        return true;
+      }
+    }
+    return test.test(expression);
+  }
+
+  private static Stream<Use> uses(@Nullable Expression expression) {
+    return expression == null || !isIn(expression)
+        ? Stream.empty()
+        : Stream.concat(
+            Stream.ofNullable(useOf(expression)),
+            Operands.of(expression).stream().flatMap(CallOrder::uses));
+  }
+
+  private static @Nullable Use useOf(Expression expression) {
+    if (!(expression instanceof Expression.Call call)) {
+      return expression instanceof Expression.NextValue next
+          ? new Use(next.sequenceId(), true)
+          : null;
+    }
+    ScalarFunction function = call.function();
+    if (function == SessionFunction.CURRVAL || function == SessionFunction.SETVAL) {
+      long sequenceId =
+          call.arguments().getFirst() instanceof Expression.Constant(Long id, DataType _)
+              ? id
+              : ANY;
+      return new Use(sequenceId, function.hasEffect());
+    }
+    return function == SessionFunction.LASTVAL
+            || function == SessionFunction.NEXTVAL_OF
+            || (function instanceof InterpretedFunction routine
+                && routine.definition().isVolatile())
+        ? new Use(ANY, function.hasEffect())
+        : null;
+  }
+}
