@@ -94,9 +94,6 @@
         LOOKAHEAD({ getToken(1).kind == QUOTED_STRING })
         tableRef = FileName()
     |
-        LOOKAHEAD({ fileFunctionAhead() })
-        tableRef = FileFunction()
-    |
         LOOKAHEAD({ sessionValueAhead() })
         tableName = ContextVariable() [ LOOKAHEAD(2) <LPAREN> <RPAREN> ]
         { tableRef = valueAsTable(tableName); }
@@ -236,54 +233,56 @@
     { return e; }]]></replacevalue>
     </change-template>
 
-    <change-template why="Frames that count groups of peers: bounds are assigned twice.">
-      <replacetoken><![CDATA[    final SqlLiteral isRows;
-    final SqlNode lowerBound, upperBound;
-    final SqlLiteral exclude;
-    final Span s, s1, s2;
-    final SqlLiteral allowPartial;]]></replacetoken>
-      <replacevalue><![CDATA[    SqlLiteral isRows;
-    SqlNode lowerBound, upperBound;
+    <change-template why="Frames that count groups of peers: a variable for them.">
+      <replacetoken><![CDATA[    final SqlNode lowerBound, upperBound;
+]]></replacetoken>
+      <replacevalue><![CDATA[    final SqlNode lowerBound, upperBound;
     boolean groups = false;
-    Span s3 = null;
-    final SqlLiteral exclude;
-    final Span s, s1, s2;
-    final SqlLiteral allowPartial;]]></replacevalue>
+]]></replacevalue>
     </change-template>
 
-    <change-template why="Frames that count groups of peers.">
+    <change-template why="Frames that count groups of peers: the keyword.">
       <replacetoken><![CDATA[            <RANGE> { isRows = SqlLiteral.createBoolean(false, getPos()); }
-        )
-        (
-            <BETWEEN> lowerBound = WindowRange()
-            <AND> upperBound = WindowRange()
-        |
-            lowerBound = WindowRange()
-            { upperBound = null; }
-        )
 ]]></replacetoken>
       <replacevalue><![CDATA[            <RANGE> { isRows = SqlLiteral.createBoolean(false, getPos()); }
         |
-            <GROUPS> { groups = true; isRows = null; s3 = span(); }
+            <GROUPS> { isRows = SqlLiteral.createBoolean(true, getPos()); groups = true; }
+]]></replacevalue>
+    </change-template>
+
+    <change-template why="Frames that count groups of peers: the node.">
+      <replacetoken><![CDATA[        return SqlWindow.create(null, id, partitionList, orderList,
+            isRows, lowerBound, upperBound, allowPartial, exclude, s.end(this));
+]]></replacetoken>
+      <replacevalue><![CDATA[        final SqlWindow window = SqlWindow.create(null, id, partitionList, orderList,
+            isRows, lowerBound, upperBound, allowPartial, exclude, s.end(this));
+        return groups ? new GroupsWindow(window) : window;
+]]></replacevalue>
+    </change-template>
+
+    <change-template why="The arguments of a function in FROM may be lists and options.">
+      <replacetoken><![CDATA[        AddArg0(tableFuncArgs, ExprContext.ACCEPT_CURSOR)
+        (
+            <COMMA> {
+                // a comma-list can't appear where only a query is expected
+                checkNonQueryExpression(ExprContext.ACCEPT_CURSOR);
+            }
+            AddArg(tableFuncArgs, ExprContext.ACCEPT_CURSOR)
+        )*
+]]></replacetoken>
+      <replacevalue><![CDATA[        (
+            LOOKAHEAD({ optionAhead() }) AddOptionArgument(tableFuncArgs)
+        |
+            AddArg0(tableFuncArgs, ExprContext.ACCEPT_CURSOR)
         )
         (
-            <BETWEEN> lowerBound = WindowRange()
-            <AND> upperBound = WindowRange()
-        |
-            lowerBound = WindowRange()
-            { upperBound = null; }
-        )
-        {
-            if (groups) {
-                isRows = SqlLiteral.createBoolean(
-                    GroupFrames.hasOffset(lowerBound) || GroupFrames.hasOffset(upperBound), s3.pos());
-                lowerBound = GroupFrames.marked(lowerBound);
-                upperBound = GroupFrames.marked(upperBound);
-            } else if (isRows.booleanValue()) {
-                lowerBound = GroupFrames.limited(lowerBound);
-                upperBound = GroupFrames.limited(upperBound);
-            }
-        }
+            <COMMA>
+            (
+                LOOKAHEAD({ optionAhead() }) AddOptionArgument(tableFuncArgs)
+            |
+                AddArg(tableFuncArgs, ExprContext.ACCEPT_CURSOR)
+            )
+        )*
 ]]></replacevalue>
     </change-template>
 

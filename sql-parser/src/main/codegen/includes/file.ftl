@@ -9,30 +9,24 @@ SqlNode FileName() :
     file = StringLiteral() { return FileCall.of(file); }
 }
 
-/** read_csv('file.csv', delimiter = ';', columns = {'a': 'INTEGER'}). */
-SqlNode FileFunction() :
-{
-    final SqlIdentifier name;
-    final Span s;
-    final SqlNode file;
-    final List<SqlNode> options = new ArrayList<SqlNode>();
-}
-{
-    name = SimpleIdentifier() { s = span(); }
-    <LPAREN> file = FileOptionValue()
-    ( <COMMA> AddFileOption(options) )*
-    <RPAREN>
-    { return FileCall.of(s.end(this), name, file, options); }
-}
-
-void AddFileOption(List<SqlNode> options) :
+/**
+ * An argument of a function in FROM that is no expression: ['a', 'b'], or types = {'a': 'INT'}.
+ * An option such as delimiter = ';' is parsed as a comparison.
+ */
+void AddOptionArgument(List<SqlNode> arguments) :
 {
     final SqlIdentifier name;
     final SqlNode value;
 }
 {
+    LOOKAHEAD({ optionListAhead(1) })
+    value = FileOptionValue() { arguments.add(value); }
+|
     name = OptionName() ( <EQ> | <NAMED_ARGUMENT_ASSIGNMENT> ) value = FileOptionValue()
-    { options.add(new OptionEntry(Span.of(name).end(this), name, value)); }
+    {
+        arguments.add(SqlStdOperatorTable.ARGUMENT_ASSIGNMENT.createCall(
+            Span.of(name).end(this), value, name));
+    }
 }
 
 /** A literal, ['a', 'b'], or {'a': 'b'}, which is MAP['a', 'b']. */

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.lowering;
 
-import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.IntervalFunction;
@@ -9,6 +8,7 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.ZonedTimeFunction;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.logical.operator.GroupsOffset;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -25,7 +25,6 @@ import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ import java.util.Map;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
@@ -171,11 +169,10 @@ final class WindowLowering {
   }
 
   private WindowFrame frame(RexWindow window, List<SortKey> orderBy) {
-    WindowFrame.Unit unit = window.isRows() ? WindowFrame.Unit.ROWS : WindowFrame.Unit.RANGE;
-    if (unit == WindowFrame.Unit.ROWS
-        && (countsGroups(window.getLowerBound()) || countsGroups(window.getUpperBound()))) {
-      unit = WindowFrame.Unit.GROUPS;
-    }
+    WindowFrame.Unit unit =
+        GroupsOffset.isIn(window)
+            ? WindowFrame.Unit.GROUPS
+            : window.isRows() ? WindowFrame.Unit.ROWS : WindowFrame.Unit.RANGE;
     return new WindowFrame(
         unit,
         bound(window.getLowerBound(), unit, orderBy),
@@ -186,12 +183,6 @@ final class WindowLowering {
           case EXCLUDE_GROUP -> WindowFrame.Exclusion.GROUP;
           case EXCLUDE_TIES -> WindowFrame.Exclusion.TIES;
         });
-  }
-
-  private static boolean countsGroups(RexWindowBound bound) {
-    return bound.getOffset() instanceof RexLiteral literal
-        && literal.getValue() instanceof BigDecimal offset
-        && offset.compareTo(BigDecimal.valueOf(GroupFrames.MARK)) >= 0;
   }
 
   private WindowFrame.Bound bound(
@@ -207,17 +198,8 @@ final class WindowLowering {
     }
     WindowFrame.Kind kind =
         bound.isPreceding() ? WindowFrame.Kind.PRECEDING : WindowFrame.Kind.FOLLOWING;
-    Expression offset = lowering.expression(java.util.Objects.requireNonNull(bound.getOffset()));
-    if (unit == WindowFrame.Unit.GROUPS) {
-      long groups =
-          ((BigDecimal)
-                      java.util.Objects.requireNonNull(((RexLiteral) bound.getOffset()).getValue()))
-                  .longValueExact()
-              - GroupFrames.MARK;
-      return new WindowFrame.Bound(
-          kind, column(new Expression.Constant(groups, DataType.BIGINT)), -1);
-    }
-    if (unit == WindowFrame.Unit.ROWS) {
+    Expression offset = lowering.expression(GroupsOffset.amount(bound));
+    if (unit != WindowFrame.Unit.RANGE) {
       return new WindowFrame.Bound(
           kind, column(RexLowering.cast(offset, DataType.BIGINT, false)), -1);
     }

@@ -1,7 +1,6 @@
 package io.phenixdb.parser.grammar;
 
 import io.phenixdb.parser.error.CancelPoint;
-import io.phenixdb.parser.file.FileCall;
 import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl;
@@ -228,9 +227,16 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     };
   }
 
-  /** Returns whether a function that reads files is called here. */
-  boolean fileFunctionAhead() {
-    return kind(1) == IDENTIFIER && kind(2) == LPAREN && FileCall.isFunction(getToken(1).image);
+  /** Returns whether a list in brackets or a map in braces begins at a token. */
+  boolean optionListAhead(int index) {
+    return kind(index) == LBRACKET || kind(index) == LBRACE;
+  }
+
+  /** Returns whether a list or an option comes next that is no ordinary argument. */
+  boolean optionAhead() {
+    return optionListAhead(1)
+        || ((kind(2) == EQ || kind(2) == NAMED_ARGUMENT_ASSIGNMENT)
+            && (optionListAhead(3) || kind(3) == ON || (kind(1) == NULL && kind(2) != EQ)));
   }
 
   /** Returns whether AS and a reserved word, which is a name there, come next. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.parser.expression.GroupsWindow;
 import io.phenixdb.planner.binder.scope.QueryLevel;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.DatabaseException;
@@ -53,17 +54,19 @@ public final class NamedWindows {
           window, "window \"" + name + "\" has a frame, so OVER must name it without parentheses");
     }
     SqlParserPos position = window.getParserPosition();
-    return SqlWindow.create(
-        null,
-        null,
-        base.getPartitionList(),
-        base.getOrderList().isEmpty() ? window.getOrderList() : base.getOrderList(),
-        SqlLiteral.createBoolean(window.isRows(), position),
-        window.getLowerBound(),
-        window.getUpperBound(),
-        null,
-        window.getExclude(),
-        position);
+    SqlWindow merged =
+        SqlWindow.create(
+            null,
+            null,
+            base.getPartitionList(),
+            base.getOrderList().isEmpty() ? window.getOrderList() : base.getOrderList(),
+            SqlLiteral.createBoolean(window.isRows(), position),
+            window.getLowerBound(),
+            window.getUpperBound(),
+            null,
+            window.getExclude(),
+            position);
+    return window instanceof GroupsWindow ? new GroupsWindow(merged) : merged;
   }
 
   private static DatabaseException error(SqlNode place, String message) {

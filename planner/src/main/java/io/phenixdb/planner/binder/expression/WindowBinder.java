@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.parser.expression.GroupsWindow;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.OrderKey;
@@ -10,6 +11,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.logical.operator.GroupsOffset;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.type.Casts;
@@ -230,6 +232,11 @@ public final class WindowBinder {
       throw StatementErrors.at(
           window, SqlState.WINDOWING_ERROR, "the frame of the window starts after its end");
     }
+    // Without offsets, GROUPS is RANGE.
+    boolean rows =
+        window instanceof GroupsWindow
+            ? lower.getOffset() != null || upper.getOffset() != null
+            : window.isRows();
     RexNode over =
         make.builder()
             .makeOver(
@@ -243,7 +250,7 @@ public final class WindowBinder {
                 framed
                     ? RexWindowExclusion.create(window.getExclude())
                     : RexWindowExclusion.EXCLUDE_NO_OTHER,
-                framed && window.isRows(),
+                framed && rows,
                 true,
                 false,
                 distinct,
@@ -274,7 +281,8 @@ public final class WindowBinder {
           "the offset of a window frame must not contain columns");
     }
     if (window.isRows()) {
-      return binder.coercion().assign(offset, make.type(DataType.BIGINT, false), node);
+      RexNode count = binder.coercion().assign(offset, make.type(DataType.BIGINT, false), node);
+      return window instanceof GroupsWindow ? GroupsOffset.of(make.builder(), count) : count;
     }
     if (order.size() != 1) {
       throw StatementErrors.at(

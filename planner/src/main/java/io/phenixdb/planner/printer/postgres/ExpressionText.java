@@ -2,8 +2,8 @@ package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.CollateOperator;
+import io.phenixdb.parser.expression.GroupsWindow;
 import io.phenixdb.parser.expression.MatchFunction;
-import io.phenixdb.parser.grammar.GroupFrames;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
@@ -388,17 +388,15 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
     SqlNode lower = window.getLowerBound();
     if (lower != null) {
       SqlNode upper = window.getUpperBound();
-      boolean groups = GroupFrames.isMarked(lower) || GroupFrames.isMarked(upper);
-      parts.add(groups ? "GROUPS" : window.isRows() ? "ROWS" : "RANGE");
-      parts.add(upper == null ? bound(lower) : "BETWEEN " + bound(lower) + " AND " + bound(upper));
+      parts.add(window instanceof GroupsWindow ? "GROUPS" : window.isRows() ? "ROWS" : "RANGE");
+      parts.add(
+          upper == null
+              ? CanonicalText.of(lower)
+              : "BETWEEN " + CanonicalText.of(lower) + " AND " + CanonicalText.of(upper));
       if (!SqlWindow.isExcludeNoOthers(window.getExclude())) {
         parts.add(String.valueOf(window.getExclude().getValue()));
       }
     }
     return String.join(" ", parts);
-  }
-
-  private static String bound(SqlNode bound) {
-    return CanonicalText.of(GroupFrames.unmarked(bound));
   }
 }

@@ -17,7 +17,7 @@ public final class StoredSql {
 
   /** A default, check, generated column, index key, partition bound or policy condition. */
   public static SqlNode expression(String sql) {
-    return PhenixParser.parseExpression(sql);
+    return ReleasedFrames.migrated(sql, PhenixParser.parseExpression(sql));
   }
 
   /** Expressions separated by commas, such as the keys of an index. */
@@ -27,12 +27,12 @@ public final class StoredSql {
 
   /** The query of a view. */
   public static SqlNode query(String sql) {
-    return PhenixParser.parseQuery(sql);
+    return ReleasedFrames.migrated(sql, PhenixParser.parseQuery(sql));
   }
 
   /** A statement in the body of a function. */
   public static SqlNode statement(String sql) {
-    return PhenixParser.parseStatement(sql);
+    return ReleasedFrames.migrated(sql, PhenixParser.parseStatement(sql));
   }
 
   /** The type of a function's parameter, result or variable. */

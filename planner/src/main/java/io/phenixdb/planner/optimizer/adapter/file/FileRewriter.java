@@ -9,7 +9,7 @@ import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.catalog.file.FileRequest;
 import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.file.FileTables;
-import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -28,12 +28,17 @@ import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the calls that {@link FileCall} makes. Stateless. */
+/** Resolves the calls of the functions that read files, such as {@code read_csv}. Stateless. */
 public final class FileRewriter {
+  /** The older name of {@code read_parquet}. */
+  private static final String PARQUET_SCAN = "parquet_scan";
+
   private FileRewriter() {}
 
   /**
@@ -49,17 +54,22 @@ public final class FileRewriter {
       FileTables files,
       Function<SqlDataTypeSpec, DataType> types) {
     return Calls.withFunctions(
-        root, FileRewriter::function, call -> resolve(call, context, files, types));
+        root, call -> function(call, context), call -> resolve(call, context, files, types));
   }
 
-  /** The call in {@code TABLE(read_csv(...))}, or null. */
-  private static @Nullable SqlCall function(SqlCall call) {
+  /** The call in {@code TABLE(read_csv(...))} unless it means a user's function; else null. */
+  private static @Nullable SqlCall function(SqlCall call, PlanningContext context) {
     return call.getKind() == SqlKind.COLLECTION_TABLE
             && call.operand(0) instanceof SqlCall function
             && !(function.getOperator() instanceof FileFunction)
-            && FileCall.isFunction(function.getOperator().getName())
+            && namesFormat(function.getOperator().getName().toLowerCase(Locale.ROOT))
+            && UserFunctionNames.find(function, context) == null
         ? function
         : null;
+  }
+
+  private static boolean namesFormat(String function) {
+    return function.startsWith("read_") || function.equals(PARQUET_SCAN);
   }
 
   private static SqlNode resolve(
@@ -67,12 +77,13 @@ public final class FileRewriter {
       PlanningContext context,
       FileTables files,
       Function<SqlDataTypeSpec, DataType> types) {
-    new AccessCheck(context).requireExternalAccess("read files of the server");
+
     String function = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    if (call.operandCount() == 0) {
+    if (call.operandCount() == 0 || call.operand(0) instanceof SqlNumericLiteral) {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, function + " takes the name of a file");
     }
+    new AccessCheck(context).requireExternalAccess("read files of the server");
     Map<FileOption, SqlNode> given = new EnumMap<>(FileOption.class);
     for (SqlNode operand : call.getOperandList().subList(1, call.operandCount())) {
       option(operand, function, given);
@@ -113,7 +124,7 @@ public final class FileRewriter {
   private static String format(String function) {
     return switch (function) {
       case FileCall.ANY_FORMAT -> "";
-      case FileCall.PARQUET_SCAN -> "parquet";
+      case PARQUET_SCAN -> "parquet";
       case "read_ndjson", "read_ndjson_auto" -> "json";
       default -> function.replaceFirst("^read_", "").replaceFirst("_auto$", "");
     };
@@ -127,15 +138,18 @@ public final class FileRewriter {
   }
 
   private static void option(SqlNode operand, String function, Map<FileOption, SqlNode> options) {
-    if (operand.getKind() != SqlKind.ARGUMENT_ASSIGNMENT) {
+    boolean named = operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
+    String name =
+        named || operand.getKind() == SqlKind.EQUALS
+            ? optionName(((SqlCall) operand).operand(named ? 1 : 0))
+            : null;
+    if (name == null) {
       throw StatementErrors.at(
           operand,
           SqlState.UNDEFINED_FUNCTION,
           function + " takes its options by name",
           "write " + function + "('file', header = true), and several files as ['a', 'b']");
     }
-    SqlCall assignment = (SqlCall) operand;
-    String name = CatalogNames.last((SqlIdentifier) assignment.operand(1));
     FileOption option = FileOption.named(name);
     if (option == null) {
       throw StatementErrors.at(
@@ -144,9 +158,17 @@ public final class FileRewriter {
           function + " has no option " + name,
           "the options are " + FileOption.list(Arrays.asList(FileOption.values())));
     }
-    if (options.put(option, assignment.operand(0)) != null) {
+    if (options.put(option, ((SqlCall) operand).operand(named ? 0 : 1)) != null) {
       throw StatementErrors.at(
           operand, SqlState.SYNTAX_ERROR, "option " + option.text() + " appears twice");
     }
+  }
+
+  /** In {@code null = 'NA'} the name is parsed as a literal. Null for a node that is no name. */
+  private static @Nullable String optionName(SqlNode node) {
+    if (node instanceof SqlIdentifier name && name.isSimple()) {
+      return name.getSimple();
+    }
+    return SqlUtil.isNullLiteral(node, false) ? "null" : null;
   }
 }
